@@ -80,9 +80,9 @@ type FieldError struct {
 	Words string `json:"words"`
 }
 
-// Faulty returns nil if there are no faults, else one Invalid error that holds
+// JoinFieldErrors returns nil if there are no faults, else one Invalid error that holds
 // them all, so that bad input costs one correction and not five.
-func Faulty(faults ...FieldError) error {
+func JoinFieldErrors(faults ...FieldError) error {
 	if len(faults) == 0 {
 		return nil
 	}

@@ -21,7 +21,7 @@ func TestExplain(t *testing.T) {
 		"wrapped": {fmt.Errorf("close handoff: %w", conflict), domain.Conflict, "handoff h1 is closed"},
 		"stale":   {domain.Stale(1, 2), domain.Conflict, "someone else changed this meanwhile"},
 		"faulty": {
-			domain.Faulty(domain.FieldError{Field: "a", Words: "is missing"}), domain.Invalid, "some fields need a correction",
+			domain.JoinFieldErrors(domain.FieldError{Field: "a", Words: "is missing"}), domain.Invalid, "some fields need a correction",
 		},
 		"of someone else": {fmt.Errorf("write node.db: %w", io.ErrShortWrite), domain.Internal, ""},
 	}
@@ -38,11 +38,11 @@ func TestExplain(t *testing.T) {
 }
 
 func TestFaultyHoldsThemAll(t *testing.T) {
-	if domain.Faulty() != nil {
+	if domain.JoinFieldErrors() != nil {
 		t.Fatal("no fault is an error")
 	}
 	err := fmt.Errorf("open: %w",
-		domain.Faulty(domain.FieldError{Field: "a", Words: "is missing"}, domain.FieldError{Field: "b.0", Words: "is not in the list"}))
+		domain.JoinFieldErrors(domain.FieldError{Field: "a", Words: "is missing"}, domain.FieldError{Field: "b.0", Words: "is not in the list"}))
 	if got := names(domain.FieldErrors(err)); got != "a b.0" {
 		t.Errorf("fields %q", got)
 	}

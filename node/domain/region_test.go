@@ -45,7 +45,7 @@ func TestRegions(t *testing.T) {
 	claim := domain.IdentityDetail{
 		Kind: domain.DetailRegion, Value: "Magelang", Standing: domain.Stated, By: domain.UserID(strings.Repeat("a", 32)),
 	}
-	faults := domain.SayFieldErrors(domain.Indonesian, domain.Faulty(claim.Check()...))
+	faults := domain.SayFieldErrors(domain.Indonesian, domain.JoinFieldErrors(claim.Check()...))
 	if len(faults) != 1 || faults[0].Words != "ada beberapa; tulis yang mana: Kabupaten Magelang; Kota Magelang" {
 		t.Errorf("a name of two regions: %v", faults)
 	}

@@ -26,7 +26,7 @@ func TestSay(t *testing.T) {
 		t.Errorf("in English: %s", words)
 	}
 	faults := domain.SayFieldErrors(domain.Indonesian,
-		domain.Faulty(domain.FieldError{Field: "title", Words: "has 300 characters; at most 200 are possible"}))
+		domain.JoinFieldErrors(domain.FieldError{Field: "title", Words: "has 300 characters; at most 200 are possible"}))
 	if len(faults) != 1 || faults[0].Words != "berisi 300 huruf; paling banyak 200" {
 		t.Errorf("faults: %v", faults)
 	}

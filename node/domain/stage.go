@@ -35,7 +35,7 @@ func (s Stage) NeedsAgreement() bool { return s >= Assessment && s <= Monitoring
 func (c Case) Advance(next Stage) (Case, error) {
 	switch {
 	case !next.Valid():
-		return c, Faulty(FieldError{Field: "stage", Words: "must be 1 to 7, not " + strconv.Itoa(int(next))})
+		return c, JoinFieldErrors(FieldError{Field: "stage", Words: "must be 1 to 7, not " + strconv.Itoa(int(next))})
 	case c.Stage == next:
 		return c, nil
 	case !slices.Contains(stages[c.Stage], next):

@@ -47,7 +47,7 @@ func CheckFiles(cfg datadir.Config) error {
 			add("key", err)
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 func unusable(field string, err error) error {
@@ -55,5 +55,5 @@ func unusable(field string, err error) error {
 	if errors.As(err, &path) {
 		err = errors.New(path.Path + ": " + path.Err.Error())
 	}
-	return domain.Faulty(domain.FieldError{Field: field, Words: "cannot be used: " + err.Error()})
+	return domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "cannot be used: " + err.Error()})
 }

@@ -114,7 +114,7 @@ func refuseCases(f *datadir.Folder) error {
 	refusal := domain.FieldError{Field: "no-cases", Words: "is for a server without cases, and this folder holds some: take the setting out"}
 	return f.DB.View(func(tx domain.Tx) error {
 		return tx.All(table.Cases, func(string, string, func(any) error) (bool, error) {
-			return false, domain.Faulty(refusal)
+			return false, domain.JoinFieldErrors(refusal)
 		})
 	})
 }

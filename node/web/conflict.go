@@ -110,5 +110,5 @@ func FaultsAt(err error, field string, names ...string) error {
 			faults[i].Field = field
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }

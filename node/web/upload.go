@@ -94,7 +94,7 @@ func (s *limitedUpload) Read(b []byte) (int, error) {
 	n, err := s.Reader.Read(b)
 	var large *http.MaxBytesError
 	if s.n += n; s.n > domain.MaxDocument+64<<10 || errors.As(err, &large) {
-		err = domain.Faulty(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
 	}
 	return n, err
 }

@@ -39,7 +39,7 @@ func (v *PageRequest) Moment(form *ui.Form, name string) (time.Time, error) {
 	day, clock = cmp.Or(day, string(v.Today())), cmp.Or(clock, "12:00")
 	t, err := time.ParseInLocation("2006-01-02 15:04", day+" "+clock, v.Zone)
 	if err != nil {
-		return t, domain.Faulty(domain.FieldError{Field: name, Words: "is not a day and a time such as 14.30"})
+		return t, domain.JoinFieldErrors(domain.FieldError{Field: name, Words: "is not a day and a time such as 14.30"})
 	}
 	if now := v.Now(); form.Trim(name+".t") == "" && t.After(now) && domain.Left(now, t) < 12*time.Hour {
 		t = now.UTC() // today, though it is not noon yet

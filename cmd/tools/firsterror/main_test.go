@@ -23,13 +23,13 @@ func TestOnlyAWriteAfterAnErrorIsRefused(t *testing.T) {
 		`err = errors.Join(err, cases.Close(tx, id), issue(ticket))`:            "cases.Close issue",
 		`err = errors.Join(err, disable(user), setStale(rows), noteDeath(day))`: "disable setStale noteDeath",
 
-		`return 0, errors.Join(write(f), f.Sync(), f.Close(), os.Remove(f.Name()))`: "",
-		`return 0, cmp.Or(err, casework.Faulty(f...), checkDay(d), cs.mayEdit(by))`: "",
-		`return 0, cmp.Or(err, replica.Writable(), ctx.Err(), fmt.Errorf("no"))`:    "",
-		`return 0, errors.Join(err1, err2, errors.Join(all...))`:                    "",
-		`return cmp.Or(limit, defaultLimit()), nil`:                                 "",
-		`day := cmp.Or(in.Day, s.Today())`:                                          "",
-		`sort(func(a, b T) int { return cmp.Or(a.rank-b.rank, a.day.Compare(b)) })`: "",
+		`return 0, errors.Join(write(f), f.Sync(), f.Close(), os.Remove(f.Name()))`:          "",
+		`return 0, cmp.Or(err, casework.JoinFieldErrors(f...), checkDay(d), cs.mayEdit(by))`: "",
+		`return 0, cmp.Or(err, replica.Writable(), ctx.Err(), fmt.Errorf("no"))`:             "",
+		`return 0, errors.Join(err1, err2, errors.Join(all...))`:                             "",
+		`return cmp.Or(limit, defaultLimit()), nil`:                                          "",
+		`day := cmp.Or(in.Day, s.Today())`:                                                   "",
+		`sort(func(a, b T) int { return cmp.Or(a.rank-b.rank, a.day.Compare(b)) })`:          "",
 	} {
 		file, err := parser.ParseFile(token.NewFileSet(), "", "package p; func f() (int, error) {"+body+"}", 0)
 		if err != nil {

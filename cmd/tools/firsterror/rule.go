@@ -17,7 +17,7 @@ var (
 	// Checks and reads with other names.
 	judges = regexp.MustCompile(`\b(?i:writable|editable|assignable|stale|setting|roomLeft|stillOpen)$`)
 	// What makes or returns an error.
-	reports = regexp.MustCompile(`^(errors\.\w+|cmp\.Or|context\.Cause)$|\b(Because|Faulty|Err|Errorf?|err([A-Z]\w*)?)$`)
+	reports = regexp.MustCompile(`^(errors\.\w+|cmp\.Or|context\.Cause)$|\b(Because|JoinFieldErrors|Err|Errorf?|err([A-Z]\w*)?)$`)
 )
 
 var errorName = regexp.MustCompile(`^(err\d*|err[A-Z]\w*|\w+Err|failed)$`)

@@ -203,7 +203,7 @@ func (f *finder) isRefusal(value ast.Expr) bool {
 	return contains(value, func(e ast.Expr) bool {
 		switch e := e.(type) {
 		case *ast.CallExpr:
-			return isError(f.info.TypeOf(e)) && (errorMaker.MatchString(nameOf(e.Fun)) || nameOf(e.Fun) == "Faulty")
+			return isError(f.info.TypeOf(e)) && (errorMaker.MatchString(nameOf(e.Fun)) || nameOf(e.Fun) == "JoinFieldErrors")
 		case *ast.Ident:
 			v, ok := f.info.Uses[e].(*types.Var)
 			return ok && isError(v.Type()) && v.Kind() == types.PackageVar || f.refusals[f.info.Uses[e]]

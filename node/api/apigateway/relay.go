@@ -67,7 +67,7 @@ var errLineDown = domain.Unavailable.Because("that balai cannot be reached now, 
 
 func (g *Gateway) forward(v *visit, to domain.BalaiCode) (Response, error) {
 	if !slices.Contains(g.cfg.Members.Codes(), to) {
-		return Response{}, domain.Faulty(domain.FieldError{Field: BalaiParam, Words: "is not the code of a balai that has a node"})
+		return Response{}, domain.JoinFieldErrors(domain.FieldError{Field: BalaiParam, Words: "is not the code of a balai that has a node"})
 	}
 	v.noted.Balai = to
 	query := v.URL.Query()

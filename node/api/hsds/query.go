@@ -74,7 +74,7 @@ func parseQuery(raw string) (q query, _ error) {
 	if q.minimal && !q.fullService && v.Get("per_page") == "" {
 		q.perPage = 0
 	}
-	return q, domain.Faulty(f...)
+	return q, domain.JoinFieldErrors(f...)
 }
 
 func parseTime(text string) (time.Time, error) {

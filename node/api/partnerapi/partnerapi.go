@@ -113,7 +113,7 @@ func decode[T any](data []byte) (in T, err error) {
 	default:
 		f.Addf("body", "must be one JSON object in UTF-8, with the content of documents in base64")
 	}
-	return in, apigateway.WithStatus(http.StatusBadRequest, domain.Faulty(f...))
+	return in, apigateway.WithStatus(http.StatusBadRequest, domain.JoinFieldErrors(f...))
 }
 
 // taking makes a handler of f, which gets the body.
@@ -148,5 +148,5 @@ func limitOf(c *apigateway.Call) (int, error) {
 	if n < 1 || n > maxLimit {
 		f.Addf("limit", "must be 1 to %d", maxLimit)
 	}
-	return n, domain.Faulty(f...)
+	return n, domain.JoinFieldErrors(f...)
 }

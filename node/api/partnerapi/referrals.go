@@ -221,7 +221,7 @@ func (a api) listReferrals(c *apigateway.Call) (apigateway.Response, error) {
 	q := partnerintake.Query{Filter: query.Get("state"), Number: query.Get("number"), Cursor: query.Get("cursor")}
 	var f domain.Checker
 	f.OneOfOrEmpty("state", q.Filter, domain.StringsOf(partnerintake.Sent, partnerintake.Accepted, partnerintake.Declined)...)
-	err := domain.Faulty(f...)
+	err := domain.JoinFieldErrors(f...)
 	if err == nil {
 		q.Limit, err = limitOf(c)
 	}

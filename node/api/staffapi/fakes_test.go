@@ -61,7 +61,7 @@ func texts(fields map[string]string) error {
 			f = append(f, domain.FieldError{Field: name, Words: "is too long"})
 		}
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func (d *fakeHandoffs) Offer(ctx context.Context, by domain.Actor, o referral.NewOffer) (out []referral.Handoff, err error) {
@@ -69,7 +69,7 @@ func (d *fakeHandoffs) Offer(ctx context.Context, by domain.Actor, o referral.Ne
 		return nil, err
 	}
 	if !domain.IsBalai(o.To) {
-		return nil, domain.Faulty(domain.FieldError{Field: "to", Words: "must be the code of another balai"})
+		return nil, domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "must be the code of another balai"})
 	}
 	for _, id := range o.Cases {
 		h := referral.Handoff{ID: domain.HandoffID(d.disk.newID()), Kind: o.Kind, Box: referral.Out, From: "SRK", To: o.To, Case: id, Stage: "queued"}
@@ -127,7 +127,7 @@ func (d *fakeHandoffs) Act(
 		return h, err
 	}
 	if act == "wait" && in.Expected.IsZero() {
-		return h, domain.Faulty(domain.FieldError{Field: "expected", Words: "is missing: when may a place come free"})
+		return h, domain.JoinFieldErrors(domain.FieldError{Field: "expected", Words: "is missing: when may a place come free"})
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -151,7 +151,7 @@ func (d *fakeHandoffs) Get(_ context.Context, by domain.Actor, id domain.Handoff
 
 func (d *fakeHandoffs) List(_ context.Context, by domain.Actor, q referral.HandoffQuery) (p domain.Page[referral.Handoff], err error) {
 	if q.Cursor != "" {
-		return p, domain.Faulty(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
+		return p, domain.JoinFieldErrors(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -165,7 +165,7 @@ func (d *fakeHandoffs) List(_ context.Context, by domain.Actor, q referral.Hando
 
 func (d *fakeHandoffs) Outbox(_ context.Context, by domain.Actor, state, cursor string, _ int) (p domain.Page[referral.Queued], err error) {
 	if cursor != "" {
-		return p, domain.Faulty(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
+		return p, domain.JoinFieldErrors(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
 	}
 	p.Items = []referral.Queued{{ID: "0000000000000001", Act: "offer", State: "pending"}}
 	return p, d.may(by, domain.ReadStatus)
@@ -287,7 +287,7 @@ func (s *fakeNode) Motion(_ context.Context, m membership.Matter) (membership.Mo
 
 func (s *fakeNode) Sign(_ context.Context, _ domain.Actor, m membership.Matter, g membership.Signature) (membership.Decision, error) {
 	if strings.HasPrefix(g.Signature, "ffff") {
-		return membership.Decision{}, domain.Faulty(domain.FieldError{Field: "signature", Words: "does not fit the motion"})
+		return membership.Decision{}, domain.JoinFieldErrors(domain.FieldError{Field: "signature", Words: "does not fit the motion"})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -325,7 +325,7 @@ func (o fakeOwn) did(ctx context.Context, by domain.Actor, wrong bool, field str
 	case err != nil:
 		return m, err
 	case wrong:
-		return m, domain.Faulty(domain.FieldError{Field: field, Words: "is wrong"})
+		return m, domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "is wrong"})
 	}
 	o.s.mu.Lock()
 	defer o.s.mu.Unlock()
@@ -405,7 +405,7 @@ func (s *fakeNode) Checkup(context.Context) health.Checkup {
 
 func (s *fakeNode) Backup(_ context.Context, _ domain.Actor, recipient string, w io.Writer) error {
 	if recipient == "nobody" {
-		return domain.Faulty(domain.FieldError{Field: "recipient", Words: "is not an age recipient"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "recipient", Words: "is not an age recipient"})
 	}
 	s.mu.Lock()
 	cut := s.cut
@@ -421,7 +421,7 @@ func (s *fakeNode) Lines(
 	_ context.Context, _ domain.Actor, f staffapi.LineFilter, cursor string, _ int,
 ) (p domain.Page[domain.AuditEntry], err error) {
 	if cursor != "" {
-		return p, domain.Faulty(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
+		return p, domain.JoinFieldErrors(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

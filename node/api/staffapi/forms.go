@@ -94,7 +94,7 @@ func sharedFaults(err error) error {
 			faults[i].Field = "shared." + f.Field
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 type registrationInput struct {

@@ -15,7 +15,7 @@ func (d *fakeHandoffs) Group(_ context.Context, _ domain.Actor, id string) (refe
 func (d *fakeHandoffs) ActOnGroup(
 	ctx context.Context, by domain.Actor, id string, phase referral.Phase, in referral.GroupStep,
 ) (referral.HandoffGroup, error) {
-	if err := domain.Faulty(in.Check(phase)...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check(phase)...); err != nil {
 		return referral.HandoffGroup{}, err
 	}
 	return d.Group(ctx, by, id)

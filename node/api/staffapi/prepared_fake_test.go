@@ -12,7 +12,7 @@ func (d *fakeHandoffs) Prepare(_ context.Context, by domain.Actor, in referral.N
 }
 
 func (d *fakeHandoffs) keep(p referral.Draft, version uint64, in referral.NewDraft, state string) (referral.Draft, error) {
-	if err := domain.Faulty(in.Check("SRK")...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check("SRK")...); err != nil {
 		return p, err
 	}
 	d.mu.Lock()
@@ -74,7 +74,7 @@ func (d *fakeHandoffs) SignPrepared(_ context.Context, by domain.Actor, id strin
 }
 
 func (d *fakeHandoffs) ReturnPrepared(_ context.Context, by domain.Actor, id string, version uint64, text string) (referral.Draft, error) {
-	if err := domain.Faulty(referral.Aside{Text: text}.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(referral.Aside{Text: text}.Check()...); err != nil {
 		return referral.Draft{}, err
 	}
 	return d.turn(by, id, version, referral.PreparedReturned)
@@ -85,7 +85,7 @@ func (d *fakeHandoffs) DropPrepared(_ context.Context, by domain.Actor, id strin
 }
 
 func (d *fakeHandoffs) SendOn(_ context.Context, _ domain.Actor, id domain.HandoffID, in referral.NewOnward) (referral.Handoff, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return referral.Handoff{}, err
 	}
 	h, err := d.find(id)
@@ -95,7 +95,7 @@ func (d *fakeHandoffs) SendOn(_ context.Context, _ domain.Actor, id domain.Hando
 
 func (d *fakeHandoffs) Assign(_ context.Context, _ domain.Actor, ids []domain.HandoffID, to domain.UserID) error {
 	if to != "" && !domain.IsID(string(to)) {
-		return domain.Faulty(domain.FieldError{Field: "to", Words: "is not an id"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is not an id"})
 	}
 	_, err := d.find(ids[0])
 	return err
@@ -106,7 +106,7 @@ func (d *fakeHandoffs) LayAside(_ context.Context, _ domain.Actor, id domain.Han
 }
 
 func (d *fakeHandoffs) AddNote(_ context.Context, _ domain.Actor, id domain.HandoffID, in referral.NewHandoffNote) (referral.Handoff, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return referral.Handoff{}, err
 	}
 	return d.find(id)

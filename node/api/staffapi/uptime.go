@@ -64,5 +64,5 @@ func (in healthEventsQuery) query() (health.EventQuery, error) {
 	}
 	q := health.EventQuery{Grouped: in.Group != "", Balai: domain.BalaiCode(in.Balai), Cursor: in.Cursor, Limit: in.Limit}
 	q.From, q.Until = parse("from", in.From), parse("until", in.Until)
-	return q, domain.Faulty(faults...)
+	return q, domain.JoinFieldErrors(faults...)
 }

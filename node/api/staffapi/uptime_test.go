@@ -17,7 +17,7 @@ func (uptime) ServerPlan(context.Context, domain.Actor) (health.ServerPlan, erro
 }
 
 func (uptime) SetServerHours(_ context.Context, _ domain.Actor, hours health.ServerHours) (health.ServerPlan, error) {
-	return health.ServerPlan{Hours: hours}, domain.Faulty(hours.Check()...)
+	return health.ServerPlan{Hours: hours}, domain.JoinFieldErrors(hours.Check()...)
 }
 
 func (uptime) SetMaintenance(_ context.Context, _ domain.Actor, span health.TimeSpan) (health.ServerPlan, error) {

@@ -53,7 +53,7 @@ type Events struct {
 	More  bool    `json:"more"`
 }
 
-var errAfter = domain.Faulty(domain.FieldError{Field: "after", Words: "is not one that a page before gave"})
+var errAfter = domain.JoinFieldErrors(domain.FieldError{Field: "after", Words: "is not one that a page before gave"})
 
 // Feed returns the events behind a cursor whose news the program can still read. The error is Invalid, or
 // Unavailable just after a start.

@@ -119,7 +119,7 @@ func (s *Service) Deliveries(
 		var f domain.Checker
 		f.OneOfOrEmpty("state", state, Waiting, Delivered, Failed)
 		all, err := eventsOf(tx, code, func(e eventRow) bool { return e.State != "" && (state == "" || e.State == state) })
-		if err = cmp.Or(err, domain.Faulty(f...)); err == nil {
+		if err = cmp.Or(err, domain.JoinFieldErrors(f...)); err == nil {
 			page, err = paging.Cut(all, func(e eventRow) paging.Key { return paging.By.TextDown(e.Place) }, cursor, limit)
 		}
 		return err

@@ -123,7 +123,7 @@ func portOf(u *url.URL) (uint16, error) {
 func (l Line) Check(address string) error {
 	var f domain.Checker
 	if f.Need("url", address, MaxURL); len(f) > 0 {
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	}
 	u, err := url.Parse(address)
 	var port uint16
@@ -132,7 +132,7 @@ func (l Line) Check(address string) error {
 	}
 	if err != nil || port == 0 || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || strings.ContainsAny(address, "# ") {
 		f.Addf("url", "must be an address such as https://simrs.example.go.id/serasi, without a password")
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	}
 	ip, err := netip.ParseAddr(u.Hostname())
 	switch {
@@ -142,7 +142,7 @@ func (l Line) Check(address string) error {
 	case u.Scheme != "https":
 		f.Addf("url", "must begin with https://")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Why a try got no answer. The words are stored.

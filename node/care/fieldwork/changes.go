@@ -153,7 +153,7 @@ func versionOf(key []byte, content any) (string, error) {
 
 func (s *Service) entryStates(r *domain.GuardedTx, by domain.Actor, ids []string) ([]FieldEntryState, error) {
 	if len(ids) > maxAskedEntries {
-		return nil, domain.Faulty(domain.FieldError{Field: "entries", Words: "is too long"})
+		return nil, domain.JoinFieldErrors(domain.FieldError{Field: "entries", Words: "is too long"})
 	}
 	states := []FieldEntryState{}
 	if len(ids) == 0 {
@@ -165,7 +165,7 @@ func (s *Service) entryStates(r *domain.GuardedTx, by domain.Actor, ids []string
 	}
 	for _, id := range ids {
 		if !domain.IsID(id) {
-			return nil, domain.Faulty(domain.FieldError{Field: "entries", Words: "is not an id"})
+			return nil, domain.JoinFieldErrors(domain.FieldError{Field: "entries", Words: "is not an id"})
 		}
 		state, err := stateOf(r, receiptID(by.User, id), waiting)
 		if err != nil {

@@ -53,7 +53,7 @@ func (a *attempt) apply(r *domain.GuardedTx, in FieldDecision) error {
 		f.Addf("case", "does not go with this action")
 	}
 	if len(f) > 0 {
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	}
 	if in.Accept == a.card.Reason && !a.card.accepts(in.Accept) {
 		a.card.Accepted = append(a.card.Accepted, in.Accept)

@@ -77,7 +77,7 @@ func ParseEntry(plain []byte) (e FieldEntry, _ error) {
 	for values := range maps.Values(e.Answers) {
 		stripInvisible(values)
 	}
-	return e, domain.Faulty(f...)
+	return e, domain.JoinFieldErrors(f...)
 }
 
 func stripInvisible(values forms.Values) {
@@ -111,7 +111,7 @@ func (e FieldEntry) service(day domain.Day) (care.Service, error) {
 		Day: day, Goal: care.ID(one("goal")), Component: one("component"), Base: one("base"), Activity: one("activity"),
 		Item: one("item"), Amount: int(number("amount")), Unit: one("unit"), Value: number("value"), Remark: one("remark"),
 	}
-	return service, domain.Faulty(f...)
+	return service, domain.JoinFieldErrors(f...)
 }
 
 func (e FieldEntry) consent(at time.Time) domain.Consent {

@@ -40,11 +40,11 @@ type fileEntry struct {
 type fileEntries []fileEntry
 
 var (
-	errNoEntryFile    = domain.Faulty(domain.FieldError{Field: "file", Words: "is no complete file of entries from the field"})
-	errLaterEntryFile = domain.Faulty(
+	errNoEntryFile    = domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is no complete file of entries from the field"})
+	errLaterEntryFile = domain.JoinFieldErrors(
 		domain.FieldError{Field: "file", Words: "was saved by a later release; upgrade this node first"},
 	)
-	errLargeEntryFile = domain.Faulty(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
+	errLargeEntryFile = domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
 )
 
 // UnmarshalJSON stops at the limit, because millions of empty entries would take far more memory than their file.

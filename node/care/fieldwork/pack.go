@@ -80,14 +80,14 @@ func CheckSelection(ids []domain.CaseID) error {
 	} else if slices.ContainsFunc(ids, func(id domain.CaseID) bool { return !domain.IsID(string(id)) }) {
 		f.Addf("cases", "is not an id")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func (in NewFieldPack) check() error {
 	f := domain.Checker(domain.FieldErrors(CheckSelection(in.Cases)))
 	f.NeedID("device", in.Device)
 	f.Need("label", in.Label, 60)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Take returns a pack, and names each of its cases in the audit trail. The error is Conflict unless the head allows it.

@@ -33,7 +33,7 @@ type FieldReceipt struct {
 // clockSlack allows for a phone whose time was set by hand in another of the country's three zones.
 const clockSlack = 3 * time.Hour
 
-var errNotSealed = domain.Faulty(domain.FieldError{Field: "sealed", Words: "was not sealed for this balai and this account"})
+var errNotSealed = domain.JoinFieldErrors(domain.FieldError{Field: "sealed", Words: "was not sealed for this balai and this account"})
 
 // Receive takes an entry once, however often it is sent, and also after the head has ended field work.
 // After any error the phone must keep the entry.

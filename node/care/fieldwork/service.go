@@ -107,7 +107,7 @@ func (rule FieldRule) check() error {
 	if (rule.Allowed || rule.Phone != "") && !phoneNumber.MatchString(rule.Phone) {
 		f.Addf("phone", "is not a phone number")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // mayEver refuses a user, or a token, that could not add even to a case of their own.

@@ -46,7 +46,7 @@ func (in PhoneReport) check() error {
 	if in.Unsent < 0 {
 		f.Addf("unsent", "is not a whole number")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Report notes what a phone holds. A phone that the node does not know, as after a restore, is no error.

@@ -20,7 +20,7 @@ func (s Service) SetAllergies(
 ) (r care.Record[care.Allergies], err error) {
 	next := care.Allergies{To: strings.TrimSpace(to), Step: step + 1}
 	err = s.write(ctx, by, id, scope{what: ofMedicines}, func(c *change) error {
-		if err := domain.Faulty(next.Check()...); err != nil {
+		if err := domain.JoinFieldErrors(next.Check()...); err != nil {
 			return err
 		}
 		r = c.Person.Allergies.List

@@ -43,7 +43,7 @@ func (s Service) AnswerBacklog(ctx context.Context, by domain.Actor, id domain.C
 		faults.OneOf("outcome", in.Outcome, sharedOutcomes...)
 		faults.Need("remark", in.Remark, domain.MaxValue/2)
 		if len(faults) > 0 {
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		now := c.loader.Now
 		open := slices.DeleteFunc(c.Open(now), func(d medchart.Due) bool { return d.IsRare() || !d.IsOverdue(now) || !d.At().Before(in.Before) })
@@ -118,7 +118,7 @@ func (s Service) CheckReturn(ctx context.Context, by domain.Actor, id domain.Cas
 			faults.Need("basis", in.Basis, domain.MaxValue)
 		}
 		if len(faults) > 0 {
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		if err := s.sayBackAfterEnd(c); err != nil {
 			return err

@@ -68,7 +68,7 @@ func (s Service) Chart(ctx context.Context, by domain.Actor, id domain.CaseID, d
 	var faults domain.Checker
 	faults.Day("day", day)
 	if len(faults) > 0 {
-		return chart, domain.Faulty(faults...)
+		return chart, domain.JoinFieldErrors(faults...)
 	}
 	err = s.read(ctx, by, id, ofMedicines, func(r *domain.GuardedTx, c domain.Case, readsFile bool) error {
 		chart, err = s.chart(r, by, c, readsFile, cmp.Or(day, s.base.Today()))

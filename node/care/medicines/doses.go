@@ -70,7 +70,7 @@ func (in NewDose) check(now time.Time) error {
 	}
 	faults.OneOf("outcome", in.Outcome, outcomes...)
 	faults.Text("amount", in.Amount, domain.MaxValue)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // earliestDay is the first day whose entries decide about in.
@@ -155,7 +155,7 @@ func (c *change) answer(in NewDose) (care.Slot, []medchart.Entry, error) {
 func (c *change) findSlot(line *medchart.Line, in *NewDose) (care.Slot, error) {
 	now := c.loader.Now
 	day := cmp.Or(in.Day, domain.DayOf(now))
-	errNoTime := domain.Faulty(
+	errNoTime := domain.JoinFieldErrors(
 		domain.FieldError{Field: "time", Words: "is not a time of this medicine on that day; the list may have changed"},
 	)
 	if in.Time == "" && in.GivenAt.IsZero() {
@@ -176,7 +176,7 @@ func (c *change) findSlot(line *medchart.Line, in *NewDose) (care.Slot, error) {
 	case !isKnown:
 		in.GivenAt = cmp.Or(in.GivenAt, slot.At)
 	case in.GivenAt.IsZero() && len(slot.Written) == 0 && now.Before(slot.At.Add(-care.DoseLeeway)):
-		return slot, domain.Faulty(domain.FieldError{Field: "time", Words: "is more than an hour ahead"})
+		return slot, domain.JoinFieldErrors(domain.FieldError{Field: "time", Words: "is more than an hour ahead"})
 	}
 	return slot, nil
 }
@@ -250,7 +250,7 @@ func (c *change) checkEntry(slot care.Slot, e medchart.Entry, in NewDose) error 
 		faults.Addf("remark", "is missing")
 	}
 	if len(faults) > 0 || !in.IfOffered || in.AtDueTime || in.Outcome != care.DoseTaken {
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	}
 	holds := slot.Holds
 	if !in.GivenAt.IsZero() {
@@ -277,7 +277,7 @@ func (c *change) saveEntries(entries []medchart.Entry) error {
 			return err
 		}
 		round.Data.Doses = append(round.Data.Doses, byDay[day]...)
-		if err := domain.Faulty(round.Data.Check()...); err != nil {
+		if err := domain.JoinFieldErrors(round.Data.Check()...); err != nil {
 			return err
 		}
 		rounds = append(rounds, round)

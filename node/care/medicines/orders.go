@@ -101,7 +101,7 @@ func (d *draft) save(version uint64) (medchart.Step, error) {
 		return d.step, domain.Stale(d.line.Head().Data, d.step.Data)
 	}
 	row := d.Encoded(d.step)
-	if err := domain.Faulty(row.Data.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(row.Data.Check()...); err != nil {
 		return d.step, err
 	}
 	return d.step, d.putStep(row)
@@ -190,7 +190,7 @@ func (d *draft) prescribe(in NewPrescription) error {
 	if in.AllergiesCompared != nil && !*in.AllergiesCompared && d.allergyText(d.may) != "" {
 		faults.Addf("allergiesCompared", "compare this medicine with the allergies of this person, and confirm that")
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // Add puts a medicine on the list. The error is Invalid with the fields, also if it is on the list
@@ -228,7 +228,7 @@ func (s Service) Preview(
 			return err
 		}
 		if faults := d.word(in); len(faults) > 0 {
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		// With every allergy overruled, the holds of the preview tell nothing of a confidential case.
 		if _, err := d.see(MedicineConfirmation{DespiteAllergy: true, Alongside: in.Alongside}, true); err != nil {
@@ -255,7 +255,7 @@ func (s Service) Confirm(
 		d.step.Data.Confirms = true
 		isAllergic, err := d.see(in, false)
 		if isAllergic && in.Basis != "" {
-			return domain.Faulty(faultAllergic)
+			return domain.JoinFieldErrors(faultAllergic)
 		}
 		return err
 	})
@@ -278,6 +278,6 @@ func (s Service) Stop(
 				m.Alongside = append(m.Alongside, other.Line)
 			}
 		}
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	})
 }

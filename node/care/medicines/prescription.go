@@ -132,7 +132,7 @@ func checkLength(p care.Prescription) error {
 	var faults domain.Checker
 	faults.Text("name", p.Name, domain.MaxValue)
 	faults.Text("dose", p.Dose, domain.MaxValue)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // maxYearsAhead is how far ahead an order may begin.

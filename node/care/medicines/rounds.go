@@ -50,7 +50,7 @@ func (in GivenRound) check() error {
 			faults.Need(field+".reason", dose.Reason, domain.MaxValue)
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // RecordRound writes all doses or none. The errors are those of WriteDose. Unlike that, it refuses a dose that an allergy names.
@@ -84,13 +84,13 @@ func (c *change) writeDoses(doses []NewDose) error {
 	var faults domain.Checker
 	if len(doses) > maxAtOnce {
 		faults.Addf("doses", "has %d entries; at most %d are possible", len(doses), maxAtOnce)
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	}
 	var all []medchart.Entry
 	for i, in := range doses {
 		if slices.ContainsFunc(doses[:i], in.isSameDose) {
 			faults.Addf(domain.IndexedFieldName("doses", i), "is there twice")
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		_, entries, err := c.answer(in)
 		if err != nil {
@@ -113,7 +113,7 @@ func atDose(i int, err error) error {
 			faults[n].Field = domain.IndexedFieldName("doses", i) + "." + fault.Field
 		}
 	}
-	return cmp.Or(domain.Faulty(faults...), err)
+	return cmp.Or(domain.JoinFieldErrors(faults...), err)
 }
 
 // A WrongRound names the entries that were written by mistake.
@@ -129,7 +129,7 @@ func (s Service) TakeBackRound(ctx context.Context, by domain.Actor, id domain.C
 		var faults domain.Checker
 		faults.NeedDay("day", in.Day)
 		if len(faults) > 0 {
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		var slips []medchart.Entry
 		for _, slot := range c.Slots(in.Day, in.Day, c.loader.Now) {

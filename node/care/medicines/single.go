@@ -54,7 +54,7 @@ func (in NewDose) checkSingle(now time.Time) error {
 		faults.Addf("time", "does not go with %s", "unlisted")
 	}
 	if len(faults) > 0 {
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	}
 	return in.check(now)
 }

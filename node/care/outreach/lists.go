@@ -66,7 +66,7 @@ type viewable interface {
 func pageOf[T viewable](all []T, views []string, q Query) (page domain.Page[T], counts map[string]int, err error) {
 	var f domain.Checker
 	if f.OneOfOrEmpty("view", q.View, views...); len(f) > 0 {
-		return page, nil, domain.Faulty(f...)
+		return page, nil, domain.JoinFieldErrors(f...)
 	}
 	counts = map[string]int{"all": len(all)}
 	for _, item := range all {

@@ -169,7 +169,7 @@ func (s *Service) Meet(ctx context.Context, by domain.Actor, id string, m Meetin
 	f.Text("name", m.Name, domain.MaxValue)
 	f.Text("note", m.Note, domain.MaxValue)
 	if len(f) > 0 {
-		return ListNumber{}, domain.Faulty(f...)
+		return ListNumber{}, domain.JoinFieldErrors(f...)
 	}
 	named := domain.Person{Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: m.Name}}}
 	p := PersonMet{SharedFacts: m.SharedFacts, Initials: named.Initials(), Name: m.Name, Note: m.Note, At: s.cfg.Clock().UTC()}
@@ -243,7 +243,7 @@ func (s *Service) OpenCase(
 		f.Addf("category", "is not in the list")
 	}
 	if len(f) > 0 {
-		return caseload.Registered{}, domain.Faulty(f...)
+		return caseload.Registered{}, domain.JoinFieldErrors(f...)
 	}
 	t, p, err := s.Person(ctx, by, id, number)
 	if err != nil {

@@ -196,7 +196,7 @@ func (s *Service) Plan(ctx context.Context, by domain.Actor, p TripPlan) (Trip, 
 // Replan replaces the plan that was seen at version. An invited balai changes only its team.
 func (s *Service) Replan(ctx context.Context, by domain.Actor, id string, version uint64, p TripPlan) (Trip, error) {
 	if f := p.check(""); len(f) > 0 {
-		return Trip{}, domain.Faulty(f...)
+		return Trip{}, domain.JoinFieldErrors(f...)
 	}
 	return s.change(ctx, by, id, "trip", func(tx domain.Tx, t *tripRow) error {
 		if t.Host != s.cfg.Balai {
@@ -220,7 +220,7 @@ func (s *Service) setPlan(tx domain.Tx, by domain.Actor, t *tripRow, p TripPlan)
 	}
 	f := p.check(t.Host)
 	if len(f) > 0 {
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	}
 	for _, id := range p.Team {
 		u, _, err := domain.MayWork(tx, "team", id, false)
@@ -242,7 +242,7 @@ func (s *Service) setPlan(tx domain.Tx, by domain.Actor, t *tripRow, p TripPlan)
 	}
 	t.Version++
 	t.noteChange()
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func containsAll(list, wanted []domain.BalaiCode) bool {
@@ -259,7 +259,7 @@ func (s *Service) OtherBalai() []domain.BalaiCode {
 func (s *Service) Close(ctx context.Context, by domain.Actor, id string, r TripReport) (Trip, error) {
 	var f domain.Checker
 	if f.Need("report", r.Report, domain.MaxText); len(f) > 0 {
-		return Trip{}, domain.Faulty(f...)
+		return Trip{}, domain.JoinFieldErrors(f...)
 	}
 	return s.change(ctx, by, id, "trip report", func(tx domain.Tx, t *tripRow) error {
 		switch {
@@ -271,7 +271,7 @@ func (s *Service) Close(ctx context.Context, by domain.Actor, id string, r TripR
 			f.Addf("cancelled", "is not possible: the team has met people")
 		}
 		if t.TripReport, t.Closed = r, s.cfg.Today(); r.Cancelled {
-			return domain.Faulty(f...)
+			return domain.JoinFieldErrors(f...)
 		}
 		takenHere := func(p *personRow) bool { return slices.Contains(p.TakenBy, s.cfg.Balai) }
 		if err := s.countInMonth(t, 0); err != nil {

@@ -173,7 +173,7 @@ func (s *Service) RecordAttendance(ctx context.Context, by domain.Actor, id care
 			return err
 		}
 		if day := c.service.Day; c.course.Cancelled || day < c.course.From || day > c.course.Until {
-			return domain.Faulty(domain.FieldError{Field: "day", Words: "the course does not run on that day"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "day", Words: "the course does not run on that day"})
 		}
 		for _, one := range in.Present {
 			if err := r.markPresent(c.people[one], c); err != nil {
@@ -209,7 +209,7 @@ func (r request) markAbsent(person *caseload.AssistedCase, c class) error {
 	}
 	err = person.TakeBackSession(service)
 	if errors.Is(err, domain.NotFound) || errors.Is(err, domain.Conflict) {
-		return domain.Faulty(domain.FieldError{
+		return domain.JoinFieldErrors(domain.FieldError{
 			Field: "absent", Words: "only whoever recorded an attendance takes it back, until the next day; ask the social worker",
 		})
 	}
@@ -231,7 +231,7 @@ func (s *Service) RecordGroupSession(ctx context.Context, by domain.Actor, in Gr
 				return err
 			}
 			if person != nil && !slices.Contains(person.Components(), in.Component) {
-				return domain.Faulty(
+				return domain.JoinFieldErrors(
 					domain.FieldError{Field: "component", Words: "is not a service that your profession gives to all these people"},
 				)
 			}
@@ -250,5 +250,5 @@ func (in GroupSession) check() error {
 	if len(in.Present) == 0 {
 		faults.Addf("present", "is missing")
 	}
-	return cmp.Or(domain.Faulty(faults...), checkList("present", in.Present, itself))
+	return cmp.Or(domain.JoinFieldErrors(faults...), checkList("present", in.Present, itself))
 }

@@ -44,7 +44,7 @@ func (s *Service) Charts(ctx context.Context, by domain.Actor, id care.ID, month
 	err := s.read(ctx, by, ofMedicines, func(r request) error {
 		first, err := time.Parse(MonthLayout, out.Month)
 		if err != nil || out.Month[0] != '2' {
-			return domain.Faulty(domain.FieldError{Field: "month", Words: "is not a month such as 2026-11"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "month", Words: "is not a month such as 2026-11"})
 		}
 		dormitory, err := r.dormitory(id)
 		if err != nil {

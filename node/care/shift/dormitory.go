@@ -149,7 +149,7 @@ func (s *Service) checkQuery(q Query) error {
 		faults.Addf("days", "must be 1 to %d", PaperDays)
 	}
 	_, err := s.recentDay(q.Day)
-	return cmp.Or(err, domain.Faulty(faults...))
+	return cmp.Or(err, domain.JoinFieldErrors(faults...))
 }
 
 // departedBy returns nil unless the person left for another balai on that day or before.

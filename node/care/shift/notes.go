@@ -40,7 +40,7 @@ func (s *Service) AddNotes(ctx context.Context, by domain.Actor, id care.ID, in 
 		day, err2 := s.recentDay(in.Day)
 		err3 := checkList("notes", in.Notes, func(n DailyNote) domain.CaseID { return n.Case })
 		if len(in.Notes) == 0 {
-			err3 = domain.Faulty(domain.FieldError{Field: "notes", Words: "write a note for at least one person"})
+			err3 = domain.JoinFieldErrors(domain.FieldError{Field: "notes", Words: "write a note for at least one person"})
 		}
 		if err := cmp.Or(err1, err2, err3); err != nil {
 			return err

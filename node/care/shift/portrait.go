@@ -67,7 +67,7 @@ func (s *Service) SetPortrait(ctx context.Context, by domain.Actor, id domain.Ca
 		if err := dropPortrait(tx, id); err != nil || in.Document == "" {
 			return err
 		}
-		unusable := domain.Faulty(
+		unusable := domain.JoinFieldErrors(
 			domain.FieldError{Field: "document", Words: "must be a readable JPEG or PNG of the kind photo in this case"},
 		)
 		if picture == nil {

@@ -94,10 +94,10 @@ func (r request) changeStates(dormitory care.Dormitory, changes []RollCallChange
 		}
 		faults.Within(domain.IndexedFieldName("changes", i), domain.FieldErrors(err))
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
-var errOnTransfer = domain.Faulty(domain.FieldError{
+var errOnTransfer = domain.JoinFieldErrors(domain.FieldError{
 	Field: "state", Words: "this person has left for another balai, and a roll call cannot change that; nothing was saved",
 })
 
@@ -144,7 +144,7 @@ func setState(stay *care.Stay, state string, day domain.Day, now time.Time) erro
 	if state != Present {
 		stay.Away = append(stay.Away, care.Absence{Kind: state, From: day, LeftAt: at})
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // timeOn is zero, which means now, for today. A list on paper gives only its day, so its entries get noon.

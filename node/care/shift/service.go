@@ -114,7 +114,7 @@ func (s *Service) recentDay(day domain.Day) (domain.Day, error) {
 		return today, nil
 	}
 	if !day.Valid() || day > today || day < today.Plus(-PaperDays) {
-		return "", domain.Faulty(domain.FieldError{Field: "day", Words: "must be today or one of the seven days before"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "day", Words: "must be today or one of the seven days before"})
 	}
 	return day, nil
 }
@@ -124,19 +124,19 @@ func checkList[T any, K comparable](field string, list []T, key func(T) K) error
 	var faults domain.Checker
 	if len(list) > maxPeople {
 		faults.Addf(field, "has %d entries; at most %d are possible", len(list), maxPeople)
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	}
 	for i, entry := range list {
 		if slices.ContainsFunc(list[:i], func(other T) bool { return key(other) == key(entry) }) {
 			faults.Addf(domain.IndexedFieldName(field, i), "is there twice")
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // notListed is the same for a person who has moved, is confidential, or never existed.
 func notListed(field string) error {
-	return domain.Faulty(domain.FieldError{Field: field, Words: "this person is not on your list any more; nothing was saved"})
+	return domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "this person is not on your list any more; nothing was saved"})
 }
 
 // within says which entry of a list the faults of err belong to.
@@ -146,5 +146,5 @@ func within(field string, err error) error {
 	}
 	var faults domain.Checker
 	faults.Within(field, domain.FieldErrors(err))
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }

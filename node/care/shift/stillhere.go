@@ -41,7 +41,7 @@ func (s *Service) DisputeArrival(ctx context.Context, by domain.Actor, id care.I
 		var faults domain.Checker
 		faults.NeedID("case", string(in.Case))
 		if len(faults) > 0 {
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		dormitory, err := r.dormitory(id)
 		if err != nil {

@@ -115,7 +115,7 @@ func putCourse(tx domain.Tx, v CourseView) error {
 		f.Addf("places", "must not be fewer than the participants")
 	}
 	if len(f) > 0 {
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	}
 	return tx.Put(table.Courses, domain.NodeOwner, string(v.ID), v.Course)
 }
@@ -133,7 +133,7 @@ func (s *Service) Courses(_ context.Context, by domain.Actor, q Query) (list Cou
 	err = s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		var f domain.Checker
 		f.OneOfOrEmpty("show", q.Show, Phases...)
-		if err = cmp.Or(s.authorizer.CheckRead(tx, by, access.RunCourses, nil), domain.Faulty(f...)); err == nil {
+		if err = cmp.Or(s.authorizer.CheckRead(tx, by, access.RunCourses, nil), domain.JoinFieldErrors(f...)); err == nil {
 			list, err = s.courses(tx, q)
 		}
 		return err

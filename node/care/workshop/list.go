@@ -139,7 +139,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (DeviceLis
 		filters := []string{care.Cancelled, Awaited, Late, ForOthers, Elsewhere}
 		f.OneOf("show", q.Show, slices.Concat(care.DeviceSteps, filters, care.Devices)...)
 		promises, err := PromisesOf(tx)
-		if err := cmp.Or(err, domain.Faulty(f...)); err != nil {
+		if err := cmp.Or(err, domain.JoinFieldErrors(f...)); err != nil {
 			return err
 		}
 		jobs, err := s.jobs(tx, seen, openFor(tx, access.RunWorkshop))

@@ -53,7 +53,7 @@ func (m orderMessage) check() error {
 	if !ageBand.MatchString(m.AgeBand) {
 		f.Addf("ageBand", "is not an age band")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // An orderCheck takes the place of an order that may not be said again, and tells nothing of the
@@ -83,5 +83,5 @@ func (m progress) check() error {
 	}
 	f.NeedID("order", m.Order)
 	f.OneOf("state", m.State, care.ProvisionStates(care.ProvisionAid)...)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }

@@ -134,7 +134,7 @@ func (s *Service) SetParticipant(
 		var f domain.Checker
 		f.OneOf("state", state, care.ProvisionStates(care.ProvisionTraining)...)
 		s.checkPast(&f, day, x.Data.Asked)
-		if err := cmp.Or(domain.Faulty(f...), err, unread); err != nil {
+		if err := cmp.Or(domain.JoinFieldErrors(f...), err, unread); err != nil {
 			return err
 		}
 		if err := c.allows(x, state, day, taken); err != nil {

@@ -73,7 +73,7 @@ func (s *Service) SetPromises(ctx context.Context, by domain.Actor, version uint
 			checkCount(&f, at+".days", promise.Days, 365)
 		}
 		was, err := PromisesOf(tx)
-		if err := cmp.Or(err, domain.Faulty(f...)); err != nil {
+		if err := cmp.Or(err, domain.JoinFieldErrors(f...)); err != nil {
 			return err
 		}
 		if was.Version != version {

@@ -208,7 +208,7 @@ func (s *Service) checkWork(tx domain.Tx, by domain.Actor, j job, f domain.Check
 	}
 	check("measures", j.Data.Work.Measures)
 	check("note", j.Data.Work.Note)
-	return domain.Faulty(append(f, j.Data.Work.Check()...)...)
+	return domain.JoinFieldErrors(append(f, j.Data.Work.Check()...)...)
 }
 
 func wordsOf(text string) []string {

@@ -65,7 +65,7 @@ func (cs *Cases) addNote(
 		n.At = now
 	}
 	faults := slices.Concat(n.Check(), fears.Check(), futureTimeFieldErrors(n.At, now))
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return domain.Note{}, err
 	}
 	by.OnlyAdds = true
@@ -106,7 +106,7 @@ func mayCorrect(tx domain.Tx, n *domain.Note) error {
 	old := index.Find(n.Corrects)
 	switch {
 	case old == nil:
-		return domain.Faulty(domain.FieldError{Field: "corrects", Words: "is no note of this case"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "corrects", Words: "is no note of this case"})
 	case old.By != n.By || old.Balai != n.Balai:
 		return domain.Forbidden.Because("only who wrote a note corrects it; add a note of your own")
 	case index.CorrectedBy(n.Corrects) != "":
@@ -143,7 +143,7 @@ func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.Cas
 		return d, err
 	}
 	d.Media = found
-	if err := domain.Faulty(d.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(d.Check()...); err != nil {
 		return d, err
 	}
 	content, err := contentToStore(&cappedReader{r: body, left: domain.MaxDocument}, d.Media, recoverable)
@@ -222,11 +222,11 @@ func sniff(r *bufio.Reader, stated string) (string, error) {
 		if err != nil && !errors.Is(err, io.EOF) {
 			return "", fmt.Errorf("receive the document: %w", err)
 		}
-		return "", domain.Faulty(domain.FieldError{Field: "content", Words: "is empty"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "content", Words: "is empty"})
 	}
 	found, known := domain.Sniff(head)
 	if !known {
-		return "", domain.Faulty(domain.FieldError{
+		return "", domain.JoinFieldErrors(domain.FieldError{
 			Field: "content",
 			Words: "is of a kind that cannot be kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text",
 		})
@@ -235,7 +235,7 @@ func sniff(r *bufio.Reader, stated string) (string, error) {
 		return found.Type, nil
 	}
 	if base, _, err := mime.ParseMediaType(stated); err != nil || base != found.Type && !slices.Contains(found.Also, base) {
-		return "", domain.Faulty(domain.FieldError{
+		return "", domain.JoinFieldErrors(domain.FieldError{
 			Field: "media",
 			Words: "does not fit the content, which looks like " + found.Type,
 		})
@@ -252,7 +252,7 @@ type cappedReader struct {
 func (c *cappedReader) Read(b []byte) (int, error) {
 	n, err := c.r.Read(b)
 	if c.left -= int64(n); c.left < 0 {
-		return 0, domain.Faulty(domain.FieldError{Field: "content", Words: "is larger than 25 MiB"})
+		return 0, domain.JoinFieldErrors(domain.FieldError{Field: "content", Words: "is larger than 25 MiB"})
 	}
 	return n, err
 }
@@ -289,7 +289,7 @@ func (cs *Cases) addConsent(ctx context.Context, by domain.Actor, id domain.Case
 	if c.Refused {
 		c = asRefusal(c)
 	}
-	if err := domain.Faulty(append(c.Check(), faults...)...); err != nil {
+	if err := domain.JoinFieldErrors(append(c.Check(), faults...)...); err != nil {
 		return domain.Consent{}, err
 	}
 	if c.Refused {

@@ -12,7 +12,7 @@ import (
 //
 // The error is Invalid if a is not well formed, NotFound if there is no case.
 func (cs *Cases) Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a Addenda, blobs map[domain.DocumentID]string) error {
-	if err := domain.Faulty(a.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(a.Check()...); err != nil {
 		return err
 	}
 	f, err := cs.loadCase(tx, id, "")
@@ -65,7 +65,7 @@ func (m *merger) addenda(a Addenda) error {
 // this balai is responsible for the case already. An outdated bundle (Arrival.Old) of a case that
 // is here only adds its rows.
 func (cs *Cases) Adopt(tx domain.Tx, b Bundle, a Arrival) (domain.Case, error) {
-	if err := domain.Faulty(b.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(b.Check()...); err != nil {
 		return domain.Case{}, err
 	}
 	f, fresh, err := cs.caseForBundle(tx, b, a)

@@ -62,7 +62,7 @@ func (l aidLog) requireReason(why string, days ...domain.Day) error {
 			return err
 		}
 		if signed {
-			return domain.Faulty(AidNeedsReason)
+			return domain.JoinFieldErrors(AidNeedsReason)
 		}
 	}
 	return nil

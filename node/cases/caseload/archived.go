@@ -23,7 +23,7 @@ type Archived struct {
 // CheckArchived refuses an archive whose case is still here, was erased here, or lacks a form.
 func CheckArchived(tx domain.Tx, b Bundle) error {
 	refuse := func(words string) error {
-		return domain.Faulty(domain.FieldError{Field: "file", Words: words})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: words})
 	}
 	imported := b.Case.ID // or the case that an earlier import made of it
 	if _, err := tx.Get(table.ImportedArchives, domain.NodeOwner, string(b.Case.ID), &imported); err != nil {
@@ -81,7 +81,7 @@ func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in dom
 		c.State, c.Ended, c.Reason = domain.Closed, cmp.Or(old.Ended, f.now), old.Reason
 	}
 	faults := append(beforeBirthFieldErrors("at", f.day(c.Opened), b.Person), f.futureDayFieldErrors("at", f.day(c.Opened))...)
-	refusal := cmp.Or(cs.unlock(tx, by, domain.Register, c.ID, nil), CheckArchived(tx, b), domain.Faulty(faults...))
+	refusal := cmp.Or(cs.unlock(tx, by, domain.Register, c.ID, nil), CheckArchived(tx, b), domain.JoinFieldErrors(faults...))
 	if err := cmp.Or(refusal, f.checkBeforeImport()); err != nil {
 		return *c, VersionStamp{}, err
 	}

@@ -357,7 +357,7 @@ func (f *caseTx) addOwnNote(by domain.Actor, in OwnNote) (n domain.Note, err err
 	if faults.OneOf("kind", n.Kind, OwnNoteKinds...); len(faults) == 0 {
 		faults = slices.Concat(n.Check(), in.Danger.Check(), futureTimeFieldErrors(n.At, f.now))
 	}
-	if err := cmp.Or(domain.Faulty(faults...), mayCorrect(f.tx, &n)); err != nil {
+	if err := cmp.Or(domain.JoinFieldErrors(faults...), mayCorrect(f.tx, &n)); err != nil {
 		return n, err
 	}
 	if in.TellWorker && n.Kind != incidentNote && by.User != f.c.Lead {

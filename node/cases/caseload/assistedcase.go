@@ -119,7 +119,7 @@ func (c *AssistedCase) AddNote(in OwnNote) error {
 
 // MakeUrgent gives a note of the user the effects of OwnNote.Danger, unless it has them.
 func (c *AssistedCase) MakeUrgent(note domain.NoteID, fears danger.Kind) error {
-	if err := domain.Faulty(fears.Check()...); err != nil || fears == "" {
+	if err := domain.JoinFieldErrors(fears.Check()...); err != nil || fears == "" {
 		return err
 	}
 	if err := c.f.incidentWaits(string(note), "", fears); err != nil {

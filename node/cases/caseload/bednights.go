@@ -83,7 +83,7 @@ func checkNights(tx domain.Tx, r care.Record[care.Stay], field string) error {
 			} else {
 				f.Addf(field, "would put two people into one bed: somebody else had it from %s to %s", n.From, n.Until)
 			}
-			return domain.Faulty(f...)
+			return domain.JoinFieldErrors(f...)
 		}
 	}
 	return nil

@@ -155,7 +155,7 @@ func (s *recordSheet[T]) check(f *caseTx, data *T) error {
 	if err != nil {
 		return err
 	}
-	return domain.Faulty(append((*data).Check(), list...)...)
+	return domain.JoinFieldErrors(append((*data).Check(), list...)...)
 }
 
 // Edit changes a record of this balai, or finishes one of another.

@@ -55,7 +55,7 @@ func setting[T any](cs *Cases, by domain.Actor, read func(domain.Tx) (T, error))
 // SetCalendar replaces the calendar that the caller saw at version. It needs
 // the right to set up the balai. The error is Invalid, Stale or Forbidden.
 func (k *Care) SetCalendar(ctx context.Context, by domain.Actor, version uint64, c care.Calendar) (care.Calendar, error) {
-	if err := domain.Faulty(c.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(c.Check()...); err != nil {
 		return care.Calendar{}, err
 	}
 	c = care.Calendar{Holidays: c.Holidays, Deadlines: c.Deadlines}.Sorted()

@@ -51,7 +51,7 @@ func dormitoryOfBed(tx domain.Tx, bed care.ID) (care.Dormitory, care.Bed, error)
 			return h, b, nil
 		}
 	}
-	return care.Dormitory{}, care.Bed{}, domain.Faulty(domain.FieldError{Field: "bed", Words: "is not a bed of this balai"})
+	return care.Dormitory{}, care.Bed{}, domain.JoinFieldErrors(domain.FieldError{Field: "bed", Words: "is not a bed of this balai"})
 }
 
 // PutDormitory adds a house, or changes the one with its id that the caller saw at
@@ -59,7 +59,7 @@ func dormitoryOfBed(tx domain.Tx, bed care.ID) (care.Dormitory, care.Bed, error)
 // balai. The error is Invalid, Stale, Forbidden, NotFound, or Conflict if a bed
 // that is left out is taken. It is Invalid if the house would no longer suit somebody who lives in it.
 func (k *Care) PutDormitory(ctx context.Context, by domain.Actor, version uint64, h care.Dormitory) (care.Dormitory, error) {
-	if err := domain.Faulty(h.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(h.Check()...); err != nil {
 		return care.Dormitory{}, err
 	}
 	err := k.cs.cfg.Write(ctx, by, domain.SetUp, ofHouse, func(tx *domain.GuardedTx) error {
@@ -112,7 +112,7 @@ func (k *Care) checkResidents(tx domain.Tx, was, h care.Dormitory) error {
 	if len(beds) > 0 {
 		f.Addf("beds", "are taken by people whom the house would no longer suit; move them first: %s", strings.Join(beds, ", "))
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // beds gives new beds their id, and refuses to lose one that is taken.
@@ -122,7 +122,7 @@ func (k *Care) beds(tx domain.Tx, was care.Dormitory, list []care.Bed) ([]care.B
 		if b.ID == "" {
 			out[i].ID = care.ID(k.cs.cfg.NewID())
 		} else if _, ok := was.Bed(b.ID); !ok {
-			return nil, domain.Faulty(domain.FieldError{
+			return nil, domain.JoinFieldErrors(domain.FieldError{
 				Field: fmt.Sprintf("beds.%d.id", i),
 				Words: "is not a bed of this house",
 			})

@@ -53,7 +53,7 @@ func (k *Care) Discharge(ctx context.Context, by domain.Actor, id domain.CaseID,
 
 func (f *caseTx) discharge(d care.Discharge) error {
 	faults, err := f.dischargeFaults(d)
-	if err := cmp.Or(err, domain.Faulty(faults...)); err != nil {
+	if err := cmp.Or(err, domain.JoinFieldErrors(faults...)); err != nil {
 		return err
 	}
 	r := newRecord(f, d)
@@ -80,7 +80,7 @@ func (f *caseTx) dischargeFaults(d care.Discharge) (domain.Checker, error) {
 // The error is Invalid with the fields, Conflict if the case is served by a plan,
 // else those of Cases.Close.
 func (k *Care) Settle(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, in care.Settlement) (domain.Case, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return domain.Case{}, err
 	}
 	return k.cs.closeCase(ctx, by, id, version, settlementRows, func(f *caseTx) error {

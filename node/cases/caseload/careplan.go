@@ -33,7 +33,7 @@ func (f *caseTx) setPlanHead(p *care.Plan, h care.PlanHead) error {
 	var have struct{}
 	found, err := f.tx.Get(table.Conferences, string(f.c.ID), string(h.Conference), &have)
 	if err == nil && !found {
-		err = domain.Faulty(domain.FieldError{Field: "conference", Words: "is not a conference of this case"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "conference", Words: "is not a conference of this case"})
 	}
 	return err
 }
@@ -54,12 +54,12 @@ func (k *Care) RevisePlan(
 		if err := f.putGoal(p, g); err != nil {
 			return err
 		}
-		return domain.Faulty(p.ToApprove()...)
+		return domain.JoinFieldErrors(p.ToApprove()...)
 	})
 }
 
 func (f *caseTx) putGoal(p *care.Plan, g care.Goal) error {
-	if err := domain.Faulty(g.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(g.Check()...); err != nil {
 		return err
 	}
 	if g.ID == "" {
@@ -107,7 +107,7 @@ func (k *Care) editPlan(
 		if err := edit(f, &mine); err != nil {
 			return err
 		}
-		if err := domain.Faulty(mine.Check()...); err != nil {
+		if err := domain.JoinFieldErrors(mine.Check()...); err != nil {
 			return err
 		}
 		if base.Version != version {
@@ -171,7 +171,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by domain.Actor, id domain.CaseI
 		if v.Draft == nil || v.Draft.Balai != f.cfg.Balai {
 			return domain.Conflict.Because("there is no draft of a plan to approve")
 		}
-		if err := domain.Faulty(v.Draft.Data.ToApprove()...); err != nil {
+		if err := domain.JoinFieldErrors(v.Draft.Data.ToApprove()...); err != nil {
 			return err
 		}
 		r = *v.Draft
@@ -189,7 +189,7 @@ func (k *Care) EndGoal(
 	ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, goal care.ID, said care.GoalResult,
 ) (care.Record[care.Plan], error) {
 	var r care.Record[care.Plan]
-	if err := domain.Faulty(said.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(said.Check()...); err != nil {
 		return r, err
 	}
 	err := k.cs.write(ctx, by, domain.WriteCase, ofPlan, id, func(f *caseTx) error {

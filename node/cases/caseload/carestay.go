@@ -84,11 +84,11 @@ func (k *Care) GoAway(
 		if a.From.Valid() && a.From < min(s.From, f.day(f.now)) {
 			faults = append(faults, domain.FieldError{Field: "from", Words: "is before it begins"})
 		}
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		if !sureOfTime && now.Data.BeginsBeforeReturn(a, f.now.In(f.cfg.Zone)) {
-			return domain.Faulty(domain.FieldError{Field: "sureOfTime", Words: "that time is before the person's last return"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "sureOfTime", Words: "that time is before the person's last return"})
 		}
 		return changeRecord(f, ChangeAbsence, table.Stays, now, now.Version, s)
 	})
@@ -145,7 +145,7 @@ func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Tim
 	last := &s.Away[len(s.Away)-1]
 	backAt, hourFaults := f.instantOn(day, at, last.LeftAt)
 	last.BackAt = backAt
-	if err := domain.Faulty(slices.Concat(dayFieldErrors(f, "day", day), last.Check(), hourFaults)...); err != nil {
+	if err := domain.JoinFieldErrors(slices.Concat(dayFieldErrors(f, "day", day), last.Check(), hourFaults)...); err != nil {
 		return err
 	}
 	if err := changeRecord(f, ChangeReturn, table.Stays, r, r.Version, s); err != nil {
@@ -219,7 +219,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 		return r, err
 	}
 	faults := slices.Concat(dayFieldErrors(f, "from", in.From), beforeBirthFieldErrors("from", in.From, p), h.Suits(p, f.now.In(f.cfg.Zone)))
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return r, err
 	}
 	if err := checkBedIsFree(f.tx, bed); err != nil {
@@ -245,7 +245,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	for _, one := range before { // whoever saw the stay before has not seen this one
 		r.Version = max(r.Version, one.Version+1)
 		if one.Balai == f.cfg.Balai && in.From < one.Data.Until {
-			return r, domain.Faulty(domain.FieldError{
+			return r, domain.JoinFieldErrors(domain.FieldError{
 				Field: "from",
 				Words: "is before the person left the bed they had until then",
 			})
@@ -325,7 +325,7 @@ func (f *caseTx) leave(r *care.Record[care.Stay], day domain.Day, why string) er
 	if why == "" {
 		faults = append(faults, domain.FieldError{Field: "left", Words: "is missing"})
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return err
 	}
 	if err := f.freeBeds(s); err != nil {

@@ -20,7 +20,7 @@ import (
 func (k *Care) AddTask(ctx context.Context, by domain.Actor, id domain.CaseID, t care.Task) (care.Record[care.Task], error) {
 	t = care.Task{What: t.What, Due: t.Due, At: t.At, Place: t.Place, For: t.For}
 	var r care.Record[care.Task]
-	if err := domain.Faulty(t.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(t.Check()...); err != nil {
 		return r, err
 	}
 	err := k.cs.write(ctx, by, domain.AddToCase, ofTask, id, func(f *caseTx) error {
@@ -28,7 +28,7 @@ func (k *Care) AddTask(ctx context.Context, by domain.Actor, id domain.CaseID, t
 			return err
 		}
 		faults, err := f.assigneeFieldErrors(t.For)
-		if err := errors.Join(domain.Faulty(faults...), err); err != nil {
+		if err := errors.Join(domain.JoinFieldErrors(faults...), err); err != nil {
 			return err
 		}
 		r = newRecord(f, t)
@@ -199,7 +199,7 @@ func (k *Care) TasksAndCounts(
 	ctx context.Context, by domain.Actor, q care.TaskQuery,
 ) (page domain.Page[care.Due], counts TaskCounts, err error) {
 	limit, err := paging.Limit(q.Limit)
-	if err := errors.Join(err, domain.Faulty(q.Check()...)); err != nil {
+	if err := errors.Join(err, domain.JoinFieldErrors(q.Check()...)); err != nil {
 		return page, counts, err
 	}
 	of, today := by.User, k.cs.cfg.Today()

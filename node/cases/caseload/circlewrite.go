@@ -39,7 +39,7 @@ func (cs *Cases) AddSomeone(
 			return "", domain.Conflict.Because("this list is full; remove somebody first")
 		}
 		r := newRecord(f, care.RelatedPerson{RelatedPersonDetails: in})
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return r.ID, err
 		}
 		return r.ID, saveRecord(f, table.Circle, r)
@@ -64,7 +64,7 @@ func (cs *Cases) ChangeSomeone(
 		if in.Removed && a.Came != "" {
 			faults.Addf("removed", "is only for somebody who was added by hand")
 		}
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		a.row.Data.RelatedPersonDetails = a.changedTo(in)
@@ -137,7 +137,7 @@ func (cs *Cases) RecordAnswer(
 		s := &a.row.Data
 		switch s.Answered, s.Refusal = f.now, nil; {
 		case faults != nil:
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		case in.Answer == HearsNothing:
 			s.Refusal = &care.NewsRefusal{GivenBy: in.GivenBy, How: in.How}
 			return f.silence(ChangeWithdrawal, a)
@@ -268,7 +268,7 @@ func (f *caseTx) putSomeone(r care.Record[care.RelatedPerson]) error {
 		return err
 	}
 	r.Data.Bans = bansOfEdit(before, r)
-	if err := domain.Faulty(r.Data.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(r.Data.Check()...); err != nil {
 		return err
 	}
 	return put(f.tx, table.Circle, f.c.ID, string(r.ID), r)

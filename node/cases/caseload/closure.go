@@ -42,7 +42,7 @@ func (k *Care) RequestClosure(ctx context.Context, by domain.Actor, id domain.Ca
 		if in.ContactDay.Valid() && in.ContactDay < f.day(f.now) {
 			faults.Addf("contactDay", "must be today or a later day")
 		}
-		if err := cmp.Or(err, f.editable(f.c), f.checkNotAtDestination(in.Reason), domain.Faulty(faults...)); err != nil {
+		if err := cmp.Or(err, f.editable(f.c), f.checkNotAtDestination(in.Reason), domain.JoinFieldErrors(faults...)); err != nil {
 			return err
 		}
 		r = ClosureRequest{NewClosure: in, ID: care.ID(f.cfg.NewID()), By: f.by, At: f.now}

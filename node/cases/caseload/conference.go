@@ -28,7 +28,7 @@ func (k *Care) Confer(ctx context.Context, by domain.Actor, id domain.CaseID, c 
 				return err
 			}
 		}
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		return saveRecord(f, table.Conferences, newRecord(f, c))

@@ -23,7 +23,7 @@ func (f *caseTx) checkGiver(c domain.Consent) error {
 	if err != nil || !c.NeedsGuardian {
 		return err
 	}
-	return domain.Faulty(domain.FieldError{Field: "givenBy", Words: "must be a parent or guardian, because the person is under 18"})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "givenBy", Words: "must be a parent or guardian, because the person is under 18"})
 }
 
 // renews reports whether a new consent is the adult's answer to one that was given in childhood.

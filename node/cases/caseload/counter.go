@@ -64,7 +64,7 @@ func (cs *Cases) TellWorkerIn(tx domain.Tx, by domain.Actor, id domain.CaseID, m
 }
 
 func (cs *Cases) tellWorker(tx domain.Tx, by domain.Actor, id domain.CaseID, m Message) (c domain.Case, card domain.Card, err error) {
-	if err := cmp.Or(domain.Faulty(m.check()...), cs.authorizer.Check(tx, by, domain.Register, nil)); err != nil {
+	if err := cmp.Or(domain.JoinFieldErrors(m.check()...), cs.authorizer.Check(tx, by, domain.Register, nil)); err != nil {
 		return c, card, err
 	}
 	if c, err = cs.findableCase(tx, by, id); err != nil {

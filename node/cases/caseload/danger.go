@@ -267,7 +267,7 @@ func withoutToken(by domain.Actor) domain.Actor {
 // of this balai, Frozen, Forbidden or NotFound.
 func (cs *Cases) LowerDanger(ctx context.Context, by domain.Actor, id domain.CaseID, l danger.Lowering) (m danger.Mark, err error) {
 	err = cs.cfg.WriteCase(ctx, by, domain.Assign, ofDangerLowered, id, func(r *domain.GuardedTx, c domain.Case) error {
-		if err := cmp.Or(checkInCare(c), domain.Faulty(l.Check()...)); err != nil {
+		if err := cmp.Or(checkInCare(c), domain.JoinFieldErrors(l.Check()...)); err != nil {
 			return err
 		}
 		if hasLeft, err := journey.HasLeft(r, c); err != nil || hasLeft {
@@ -286,7 +286,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by domain.Actor, id domain.Cas
 			return err
 		}
 		if l.Reason == danger.Reassessed && !file.assessedAfter(chosen[len(chosen)-1].Sign, review) {
-			return domain.Faulty(domain.FieldError{Field: "reason", Words: "needs a new assessment that is signed; have one made first"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "reason", Words: "needs a new assessment that is signed; have one made first"})
 		}
 		veilLine(r, chosen)
 		if err := cs.writeLowering(r, by, file, chosen, l); err != nil {

@@ -74,7 +74,7 @@ func (cs *Cases) FollowUpDanger(ctx context.Context, by domain.Actor, id domain.
 	in.Signs = slices.Compact(slices.Sorted(slices.Values(in.Signs)))
 	return cs.cfg.WriteCase(ctx, by, domain.Assign, ofDangerFollowUp, id, func(r *domain.GuardedTx, c domain.Case) error {
 		file, err := DangersOf(r, c, cs.cfg.Balai)
-		if err := cmp.Or(err, domain.Faulty(faults...)); err != nil {
+		if err := cmp.Or(err, domain.JoinFieldErrors(faults...)); err != nil {
 			return err
 		}
 		chosen := slices.DeleteFunc(file.toFollowUp(r, cs.authorizer, by), func(s seenSign) bool { return !slices.Contains(in.Signs, s.ID) })

@@ -35,7 +35,7 @@ func dayFieldErrors(f *caseTx, field string, d domain.Day) []domain.FieldError {
 // The day cannot be before the previous step of the case.
 func (f *caseTx) setEventDay(day domain.Day) error {
 	faults, err := f.tryEventDay(day)
-	return errors.Join(err, domain.Faulty(faults...))
+	return errors.Join(err, domain.JoinFieldErrors(faults...))
 }
 
 // tryEventDay is setEventDay for callers that report its faults together with their own.
@@ -108,7 +108,7 @@ func (cs *Cases) Redate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		if len(faults) == 0 {
 			faults = beforeBirthFieldErrors("day", day, p)
 		}
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		return f.Timeline().Redate(step, day)

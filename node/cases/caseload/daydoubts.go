@@ -22,7 +22,7 @@ func (cs *Cases) DayDoubts(ctx context.Context, by domain.Actor, id domain.CaseI
 		var faults domain.Checker
 		faults.Day("day", day)
 		doubts = care.DayDoubts(c, day, cs.cfg.Now())
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	})
 	return stored.ZeroOnError(doubts, err)
 }
@@ -35,7 +35,7 @@ func (k *Care) EndDoubts(ctx context.Context, by domain.Actor, id domain.CaseID,
 		var faults domain.Checker
 		faults.Day("day", day)
 		if len(faults) > 0 {
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		recorded, err := care.Read(r, id, table.Stays, table.Services, table.Visits)
 		c.Died = "" // a case is closed after the death, and the day of a death may be corrected to a later one

@@ -48,7 +48,7 @@ func (cs *Cases) RecordDeath(ctx context.Context, by domain.Actor, id domain.Cas
 		}
 		faults := domain.Checker(f.deathDayFieldErrors("day", in.Day, p))
 		faults.Text("note", in.Note, domain.MaxValue)
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		if f.c.Died != in.Day || in.Note != "" {
@@ -86,7 +86,7 @@ func (cs *Cases) TakeBackDeath(ctx context.Context, by domain.Actor, id domain.C
 	err = cs.write(ctx, by, domain.WriteCase, ofDeath, id, func(f *caseTx) error {
 		var faults domain.Checker
 		faults.Need("why", why, domain.MaxValue)
-		err := cmp.Or(cs.checkInCareOrClosed(f.c), domain.Faulty(faults...))
+		err := cmp.Or(cs.checkInCareOrClosed(f.c), domain.JoinFieldErrors(faults...))
 		if err == nil && f.c.Died != "" {
 			err = f.takeBackDeath(why)
 		}
@@ -178,7 +178,7 @@ func (f *caseTx) noticeDeathInVisit(v care.Visit) error {
 		return f.askToConfirmDeath(string(v.Died))
 	}
 	p, err := domain.PersonOf(f.tx, f.c)
-	if err := cmp.Or(err, domain.Faulty(f.deathDayFieldErrors("died", v.Died, p)...)); err != nil {
+	if err := cmp.Or(err, domain.JoinFieldErrors(f.deathDayFieldErrors("died", v.Died, p)...)); err != nil {
 		return err
 	}
 	return f.noteDeath(v.Died, f.now)

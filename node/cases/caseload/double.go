@@ -41,7 +41,7 @@ func (cs *Cases) Suspects(ctx context.Context, by domain.Actor, claims []domain.
 	claims, _ = domain.ResolveRegions(claims)
 	faults := append(domain.CheckIdentityDetails("claims", cs.stampClaims(claims, by.User, cs.now())),
 		domain.CheckBirths("claims", claims, cs.cfg.Today())...)
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return nil, err
 	}
 	var out []Double
@@ -266,7 +266,7 @@ func (cs *Cases) Judge(ctx context.Context, by domain.Actor, id, other domain.Ca
 	var out domain.PairDecision
 	j.By, j.At = by.User, cs.now()
 	err := cs.write(ctx, by, domain.WriteCase, ofDoubles, id, func(f *caseTx) error {
-		if err := domain.Faulty(j.Check()...); err != nil {
+		if err := domain.JoinFieldErrors(j.Check()...); err != nil {
 			return err
 		}
 		var second domain.Case

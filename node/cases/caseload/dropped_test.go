@@ -67,7 +67,7 @@ func TestTheWordsOfALargeCommunityFitTheHistory(t *testing.T) {
 	one := care.HouseholdMember{Name: strings.Repeat("é", 200), Role: "resident", Since: "2026-01-05"}
 	b.Care.Members = rowsOf(slices.Repeat([]care.HouseholdMember{one}, 500)...)
 	b = b.InWords()
-	ok(t, domain.Faulty(b.Check()...))
+	ok(t, domain.JoinFieldErrors(b.Check()...))
 	ids := map[string]bool{}
 	for _, s := range b.Steps {
 		ids[s.ID] = true

@@ -17,7 +17,7 @@ func (k *Care) EarlierAid(ctx context.Context, by domain.Actor, id domain.CaseID
 	return read(ctx, k.cs, by, care.PartServices, id, func(r *domain.GuardedTx, c domain.Case) ([]care.ReceivedAid, error) {
 		var faults domain.Checker
 		faults.Text("item", item, domain.MaxValue)
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return nil, err
 		}
 		return EarlierAid(r, c, item)

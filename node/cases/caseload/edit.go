@@ -72,7 +72,7 @@ func (f *caseTx) edit(by domain.Actor, act domain.Action, p domain.Patch) error 
 	if err := f.checkNewLead(); err != nil {
 		return err
 	}
-	if err := domain.Faulty(f.c.Check(f.knownCodes())...); err != nil {
+	if err := domain.JoinFieldErrors(f.c.Check(f.knownCodes())...); err != nil {
 		return err
 	}
 	if err := f.decideByEdit(); err != nil {
@@ -108,7 +108,7 @@ func (f *caseTx) checkConfidentialityEdit(act domain.Action, p domain.Patch) err
 	case !loosens && len(f.c.Undecided()) == 0:
 		return nil
 	}
-	return domain.Faulty(p.CheckWhy()...)
+	return domain.JoinFieldErrors(p.CheckWhy()...)
 }
 
 // editableOrClosed returns nil if c may be corrected here.
@@ -197,7 +197,7 @@ func (cs *Cases) AddClaims(
 	if len(claims) == 0 {
 		faults = append(faults, domain.FieldError{Field: "claims", Words: "is missing"})
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return p, nil, err
 	}
 	err := cs.write(ctx, by, domain.WriteCase, ofClaims, id, func(f *caseTx) (err error) {
@@ -224,7 +224,7 @@ func checkWords(field, words string) error {
 	}
 	var faults domain.Checker
 	faults.Need(field, words, domain.MaxText)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // Close ends a case with one of domain.Endings. "dirujuk" is for a case with
@@ -234,7 +234,7 @@ func checkWords(field, words string) error {
 // The errors are those of Edit.
 func (cs *Cases) Close(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, reason string, day domain.Day) (domain.Case, error) {
 	if !slices.Contains(domain.Endings, reason) {
-		return domain.Case{}, domain.Faulty(domain.FieldError{Field: "reason", Words: "is not in the list of endings"})
+		return domain.Case{}, domain.JoinFieldErrors(domain.FieldError{Field: "reason", Words: "is not in the list of endings"})
 	}
 	return cs.closeCase(ctx, by, id, version, closureRows, func(f *caseTx) error {
 		if err := f.mustBeDischarged(); err != nil {

@@ -290,7 +290,7 @@ func (cs *Cases) Entries(ctx context.Context, by domain.Actor, id domain.CaseID,
 		var faults domain.Checker
 		faults.OneOf("kind", string(q.Kind), domain.StringsOf(tables...)...)
 		if len(faults) > 0 {
-			return domain.Page[FileEntry]{}, domain.Faulty(faults...)
+			return domain.Page[FileEntry]{}, domain.JoinFieldErrors(faults...)
 		}
 		tables = []table.Name{q.Kind}
 	}

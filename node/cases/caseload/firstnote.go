@@ -18,7 +18,7 @@ func (cs *Cases) AddFirstNote(tx domain.Tx, c domain.Case, text string) error {
 		Text:    text,
 		Version: 1,
 	}
-	if err := domain.Faulty(n.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(n.Check()...); err != nil {
 		return err
 	}
 	return put(tx, table.Notes, c.ID, string(n.ID), n)

@@ -31,7 +31,7 @@ func (cs *Cases) AddSenderDocument(tx domain.Tx, d domain.Document) error {
 	}
 	d.ID, d.At, d.Balai = domain.DocumentID(cs.cfg.NewID()), f.now, cs.cfg.Balai
 	d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
-	if err := domain.Faulty(d.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(d.Check()...); err != nil {
 		return err
 	}
 	if err := put(tx, table.Documents, d.Case, string(d.ID), d); err != nil {

@@ -29,7 +29,7 @@ func (q HistorySearch) check() error {
 	f.Day("from", q.From)
 	f.Day("until", q.Until)
 	f.InOrder("until", q.From, q.Until)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // matches must get an entry as its reader gets it, so that a hit tells nothing of a hidden text.

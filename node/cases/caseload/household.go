@@ -72,7 +72,7 @@ func (f *caseTx) checkFamilyBeds(in care.Admission, home care.Dormitory) ([]stri
 	var faults domain.Checker
 	if len(in.FurtherBeds()) > len(members) {
 		faults.Addf("familyBeds", "are more than the %d other members of this family; record the members in the case first", len(members))
-		return nil, domain.Faulty(faults...)
+		return nil, domain.JoinFieldErrors(faults...)
 	}
 	var places []string
 	for i, id := range in.FurtherBeds() {
@@ -94,5 +94,5 @@ func (f *caseTx) checkFamilyBeds(in care.Admission, home care.Dormitory) ([]stri
 		}
 		places = append(places, placeOfBed(dormitory, bed))
 	}
-	return places, domain.Faulty(faults...)
+	return places, domain.JoinFieldErrors(faults...)
 }

@@ -64,7 +64,7 @@ func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, Ve
 	var number domain.Checker
 	number.Text("number", l.FormerNumber, domain.MaxValue)
 	faults = slices.Concat(faults, allergies.Check(), number)
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return domain.Case{}, VersionStamp{}, err
 	}
 	f, err := cs.beginCase(tx, by, cs.newCase(by, in), now)

@@ -49,7 +49,7 @@ func (cs *Cases) EnterBeds(tx domain.Tx, h care.Dormitory) (receipt []string, er
 		b.ID = care.ID(cs.cfg.NewID())
 		dormitory.Beds, receipt = append(dormitory.Beds, b), append(receipt, string(b.ID))
 	}
-	if err := domain.Faulty(dormitory.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(dormitory.Check()...); err != nil {
 		return nil, err
 	}
 	dormitory.Version++
@@ -112,7 +112,7 @@ func (cs *Cases) EnterGoal(tx domain.Tx, by domain.Actor, id domain.CaseID, g ca
 		}
 		plan := draft.Data
 		plan.Goals = append(slices.Clone(plan.Goals), g)
-		if err := domain.Faulty(plan.Check()...); err != nil {
+		if err := domain.JoinFieldErrors(plan.Check()...); err != nil {
 			return err
 		}
 		if own {
@@ -165,7 +165,7 @@ func (cs *Cases) StoreContent(ctx context.Context, by domain.Actor, d domain.Doc
 // EnterDocument adds a document that StoreContent returned.
 func (cs *Cases) EnterDocument(tx domain.Tx, by domain.Actor, d domain.Document) (number string, receipt []string, err error) {
 	d.ID, d.At, d.By, d.Balai = domain.DocumentID(cs.cfg.NewID()), cs.now(), by.User, cs.cfg.Balai
-	if err := domain.Faulty(d.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(d.Check()...); err != nil {
 		return "", nil, err
 	}
 	number, err = cs.changeForImport(tx, by, domain.AddToCase, ofDocuments, d.Case, func(f *caseTx) error {

@@ -113,7 +113,7 @@ func (f *caseTx) reportIncident(by domain.Actor, in IncidentReport) (domain.Note
 	if in.Event == selfHarm {
 		n.Event = "lainnya"
 	}
-	if err := cmp.Or(err1, err2, domain.Faulty(append(in.check(), futureTimeFieldErrors(n.At, f.now)...)...)); err != nil {
+	if err := cmp.Or(err1, err2, domain.JoinFieldErrors(append(in.check(), futureTimeFieldErrors(n.At, f.now)...)...)); err != nil {
 		return n, err
 	}
 	if err := f.putNote(n, in.Fears()); err != nil {
@@ -353,7 +353,7 @@ func (in IncidentHandling) check(today domain.Day) error {
 	if faults.Day("due", in.Due); len(faults) == 0 && in.Due != "" && in.Due < today {
 		faults.Addf("due", "is on a day that has passed")
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 func (f *caseTx) handle(i ReportedIncident, in IncidentHandling) error {

@@ -59,7 +59,7 @@ func TestNothingOfWhatWasDoneIsLost(t *testing.T) {
 			t.Errorf("of %d bytes %d are saved, and %d outlast a correction", len(tt[2]), len(i.Done), len(kept))
 		}
 		for _, n := range w.export(t, w.c.ID).Notes {
-			ok(t, domain.Faulty(n.Check()...)) // as the next balai checks it
+			ok(t, domain.JoinFieldErrors(n.Check()...)) // as the next balai checks it
 		}
 		_, err := w.ReportIncident(ctx, w.lead, w.c.ID, caseload.IncidentReport{Event: "sakit", Account: "Demam", Done: longest + "!"})
 		kind(t, err, domain.Invalid)
@@ -101,6 +101,6 @@ func TestSelfHarmTravelsAsANoteThatEveryReleaseTakes(t *testing.T) {
 		t.Errorf("marked for %v", kinds)
 	}
 	for _, n := range w.export(t, w.c.ID).Notes {
-		ok(t, domain.Faulty(n.Check()...))
+		ok(t, domain.JoinFieldErrors(n.Check()...))
 	}
 }

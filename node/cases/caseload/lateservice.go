@@ -25,7 +25,7 @@ func checkLateService(f *caseTx, x care.Service) error {
 	case x.Day.Valid() && x.Day > last:
 		return domain.Conflict.Because("case %s was handed over on %s; only a service up to that day can be recorded", f.c.Number, last)
 	case x.Goal != "": // the answer would quote the plan
-		return domain.Faulty(domain.FieldError{Field: "goal", Words: "must be empty after the handover"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "goal", Words: "must be empty after the handover"})
 	}
 	return nil
 }

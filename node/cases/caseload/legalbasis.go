@@ -55,7 +55,7 @@ func (d BasisDecision) check() error {
 	if len(f) == 0 {
 		f.Text("why", d.Why, domain.MaxText/2) // its line in the history must fit too
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func isWithdrawnService(c domain.Consent) bool {

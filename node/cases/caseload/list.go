@@ -58,10 +58,10 @@ func (cs *Cases) ids(tx domain.Tx, q domain.Query) ([]domain.CaseID, string, err
 		return ids, next, err
 	}
 	if n := len([]rune(q.Text)); n > domain.MaxValue {
-		return nil, "", domain.Faulty(domain.FieldError{Field: "q", Words: "is longer than 500 characters"})
+		return nil, "", domain.JoinFieldErrors(domain.FieldError{Field: "q", Words: "is longer than 500 characters"})
 	}
 	if q.Cursor != "" {
-		return nil, "", domain.Faulty(domain.FieldError{
+		return nil, "", domain.JoinFieldErrors(domain.FieldError{
 			Field: "cursor",
 			Words: "does not go with a search: use more words",
 		})

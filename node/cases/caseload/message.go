@@ -24,7 +24,7 @@ func (f *caseTx) tellColleague(by domain.Actor, n domain.Note) error {
 		return err
 	}
 	if !slices.Contains(readers, n.For) {
-		return domain.Faulty(domain.FieldError{
+		return domain.JoinFieldErrors(domain.FieldError{
 			Field: "for",
 			Words: "may not read this note: choose somebody of the team of the case",
 		})

@@ -128,7 +128,7 @@ func (cs *Cases) CorrectClosure(
 	ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, reason string,
 ) (domain.Case, error) {
 	if !slices.Contains(domain.Endings, reason) {
-		return domain.Case{}, domain.Faulty(domain.FieldError{Field: "reason", Words: "is not in the list of endings"})
+		return domain.Case{}, domain.JoinFieldErrors(domain.FieldError{Field: "reason", Words: "is not in the list of endings"})
 	}
 	return cs.change(ctx, by, ofClosureReason, id, version, cs.reopenable, func(f *caseTx) error {
 		if reason == f.c.Reason {
@@ -179,7 +179,7 @@ func (cs *Cases) TakeBackRegistration(
 func (f *caseTx) takeBackRegistration(why string) error {
 	var faults domain.Checker
 	faults.Need("why", why, domain.MaxValue)
-	if err := domain.Faulty(faults...); err != nil || f.c.RegisteredInError() {
+	if err := domain.JoinFieldErrors(faults...); err != nil || f.c.RegisteredInError() {
 		return err
 	}
 	if f.c.From != "" {

@@ -118,7 +118,7 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed st
 	}
 	visit, id, err := unsealVisit(row.Private, by.User, sealed)
 	if err != nil {
-		return VisitReceipt{}, domain.Faulty(domain.FieldError{
+		return VisitReceipt{}, domain.JoinFieldErrors(domain.FieldError{
 			Field: "sealed",
 			Words: "was not sealed for this balai and this account",
 		})

@@ -34,7 +34,7 @@ func (cs *Cases) Open(ctx context.Context, by domain.Actor, in domain.Intake) (d
 	in.Claims = cs.stampClaims(in.Claims, by.User, now)
 	faults := append(in.Check(domain.Listed(in.At.In(cs.cfg.Zone))), futureTimeFieldErrors(in.At, now)...)
 	faults = append(faults, domain.CheckBirths("claims", in.Claims, cs.day(now))...)
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return domain.Case{}, domain.Person{}, nil, err
 	}
 	doubles, unseen, err := cs.doubleWarnings(ctx, by, in)
@@ -180,7 +180,7 @@ func (f *caseTx) enrolAgain(by domain.Actor, in domain.Intake) (domain.Person, e
 	if f.c.Covers(former) {
 		own.Claims = slices.Concat(identityFor(f.c, p, known), keepingKnownName(in.Claims, earlier.PersonOf(f.c.ID)))
 	} else if hasName(known) && !hasName(p) {
-		return typed, domain.Faulty(
+		return typed, domain.JoinFieldErrors(
 			domain.FieldError{Field: "claims", Words: "needs a name: a new episode takes none from a confidential case"},
 		)
 	}
@@ -244,7 +244,7 @@ func (f *caseTx) checkNewLead() error {
 		return nil
 	}
 	_, faults, err := domain.MayWork(f.tx, "lead", f.c.Lead, true)
-	return errors.Join(domain.Faulty(faults...), err)
+	return errors.Join(domain.JoinFieldErrors(faults...), err)
 }
 
 // Entrust gives a case that is here or on its way to a worker, as somebody said with a
@@ -255,7 +255,7 @@ func (cs *Cases) Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worke
 		return err
 	}
 	u, faults, err := domain.MayWork(tx, "worker", worker, true)
-	if err := errors.Join(err, domain.Faulty(faults...), assignable(f.c)); err != nil {
+	if err := errors.Join(err, domain.JoinFieldErrors(faults...), assignable(f.c)); err != nil {
 		return err
 	}
 	if f.c.Lead = worker; u.Unit != "" {
@@ -295,7 +295,7 @@ func (cs *Cases) GiveWorker(ctx context.Context, by domain.Actor, id domain.Case
 			return err
 		}
 		if u.ID == "" {
-			return domain.Faulty(domain.FieldError{Field: "worker", Words: "is not the account of a colleague"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "worker", Words: "is not the account of a colleague"})
 		}
 		return cs.Entrust(r, by.User, id, worker)
 	})
@@ -310,7 +310,7 @@ func (f *caseTx) saveNew() error {
 		}
 	}
 	all, err := f.episodes()
-	if err := cmp.Or(err, domain.Faulty(beforeBirthFieldErrors("at", f.day(f.c.Opened), all.PersonOf(f.c.ID))...)); err != nil {
+	if err := cmp.Or(err, domain.JoinFieldErrors(beforeBirthFieldErrors("at", f.day(f.c.Opened), all.PersonOf(f.c.ID))...)); err != nil {
 		return err
 	}
 	f.c.Clock = f.c.Opened.Equal(f.now) && f.clockIsWrong()

@@ -114,7 +114,7 @@ func (f *caseTx) addOutcome(o Outcome) (receipt []string, err error) {
 	if source := []rune(o.Source); len(source) > domain.MaxValue {
 		o.Source = string(source[:domain.MaxValue])
 	}
-	if err := domain.Faulty(f.futureDayFieldErrors("day", o.Day)...); err != nil {
+	if err := domain.JoinFieldErrors(f.futureDayFieldErrors("day", o.Day)...); err != nil {
 		return nil, err
 	}
 	if slices.Contains(care.CivilKinds, o.Programme) {
@@ -134,7 +134,7 @@ func (f *caseTx) addOutcome(o Outcome) (receipt []string, err error) {
 }
 
 func addWithReceipt[T care.Checked](f *caseTx, t table.Name, data T) ([]string, error) {
-	if err := domain.Faulty(data.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(data.Check()...); err != nil {
 		return nil, err
 	}
 	r := newRecord(f, data)

@@ -107,6 +107,6 @@ func (k *Care) SendPlan(
 		if err := f.setPlanHead(p, h); err != nil {
 			return err
 		}
-		return domain.Faulty(p.ToApprove()...)
+		return domain.JoinFieldErrors(p.ToApprove()...)
 	})
 }

@@ -219,7 +219,7 @@ func (cs *Cases) AddConsentIn(tx domain.Tx, by domain.Actor, id domain.CaseID, c
 		return err
 	}
 	c = f.stampConsent(c)
-	if err := cmp.Or(domain.Faulty(c.Check()...), checkResponsible(f.c)); err != nil {
+	if err := cmp.Or(domain.JoinFieldErrors(c.Check()...), checkResponsible(f.c)); err != nil {
 		return err
 	}
 	counted, err := f.withAge(c)
@@ -253,7 +253,7 @@ func (cs *Cases) AddOutsideVisit(tx domain.Tx, id domain.CaseID, v care.Visit) e
 		return err
 	}
 	faults := append(v.Check(), f.futureDayFieldErrors("day", v.Day)...)
-	if err := cmp.Or(domain.Faulty(faults...), checkResponsible(f.c)); err != nil {
+	if err := cmp.Or(domain.JoinFieldErrors(faults...), checkResponsible(f.c)); err != nil {
 		return err
 	}
 	return saveRecord(f, table.Visits, newRecord(f, v))

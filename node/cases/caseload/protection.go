@@ -179,7 +179,7 @@ func (cs *Cases) EndWarning(ctx context.Context, by domain.Actor, id domain.Case
 		var faults domain.Checker
 		faults.Need("why", why, domain.MaxValue)
 		p, err := personFileOf(f.tx, f.c)
-		if err := cmp.Or(err, cs.editable(f.c), domain.Faulty(faults...)); err != nil {
+		if err := cmp.Or(err, cs.editable(f.c), domain.JoinFieldErrors(faults...)); err != nil {
 			return err
 		}
 		list, err := p.warnings()

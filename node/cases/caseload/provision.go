@@ -21,7 +21,7 @@ func (cs *Cases) SaveProvision(tx domain.Tx, by domain.UserID, r *care.Record[ca
 	if err := checkInCare(f.c); err != nil && r.ID == "" {
 		return err
 	}
-	if err := domain.Faulty(r.Data.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(r.Data.Check()...); err != nil {
 		return err
 	}
 	if r.Balai == cs.cfg.Balai {

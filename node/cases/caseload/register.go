@@ -130,7 +130,7 @@ func (fs *Forms) RegisterWith(
 	for i, p := range r.People {
 		faults = append(faults, domain.CheckBirths(fmt.Sprintf("people.%d.claims", i), p.Claims, cs.day(now))...)
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return nil, err
 	}
 	intakes := r.Intakes()
@@ -229,7 +229,7 @@ func (fs *Forms) intakeForm(tx domain.Tx, r Registration) (forms.Form, error) {
 	if !ok {
 		return form, errors.New("no form F1 is in force")
 	}
-	return form, domain.Faulty(form.CheckAnswers(r.Answers, today)...)
+	return form, domain.JoinFieldErrors(form.CheckAnswers(r.Answers, today)...)
 }
 
 // programmes keeps what form F1 says of social programmes, unless more is known of them.

@@ -77,7 +77,7 @@ func (cs *Cases) Relate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 	f.Day("from", r.From)
 	f.Day("until", r.Until)
 	f.InOrder("until", r.From, r.Until)
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return err
 	}
 	return cs.changeRelation(ctx, by, id, r.Other, func(tx domain.Tx, c, other domain.Case) error {
@@ -86,7 +86,7 @@ func (cs *Cases) Relate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 			return err
 		}
 		if other.Person == c.Person || hasCard(own, other.ID) {
-			return domain.Faulty(domain.FieldError{Field: "other", Words: "is a case of the same person"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "other", Words: "is a case of the same person"})
 		}
 		if err := makeRoomForKin(tx, id, r.Other); err != nil {
 			return err

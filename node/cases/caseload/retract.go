@@ -106,7 +106,7 @@ func (in NewRetraction) check() error {
 	f.OneOf("reason", in.Reason, revocation.Reasons...)
 	f.Text("why", in.Why, domain.MaxValue)
 	f.Text("moveTo", in.MoveTo, domain.MaxValue)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Retract marks an entry as entered in error, for its author or a supervisor, in any state of the case.
@@ -248,7 +248,7 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 	if slices.Contains(reusesIDs, e.Kind) || slices.Contains(reusesIDs, e.Of) { // the author's clock may have been ahead
 		row.At = later(f.now, e.Written)
 	}
-	if err := domain.Faulty(row.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(row.Check()...); err != nil {
 		return row, err
 	}
 	hasCopies := e.Kind != table.Changes || len(e.rows) > 1 // a restored version travels like any other

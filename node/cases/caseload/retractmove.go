@@ -25,16 +25,16 @@ type entryMove struct {
 }
 
 var (
-	errNotMovable = domain.Faulty(domain.FieldError{
+	errNotMovable = domain.JoinFieldErrors(domain.FieldError{
 		Field: "moveTo", Words: "must stay empty: only a note or a document that can be read here can be moved",
 	})
-	errNoMoveTarget = domain.Faulty(domain.FieldError{
+	errNoMoveTarget = domain.JoinFieldErrors(domain.FieldError{
 		Field: "moveTo", Words: "is not another open case that you work on; check the case number",
 	})
-	errLessConfidential = domain.Faulty(domain.FieldError{
+	errLessConfidential = domain.JoinFieldErrors(domain.FieldError{
 		Field: "moveTo", Words: "is less confidential than this case; ask the head to make it confidential, or mark the entry without moving it",
 	})
-	errMoveOnHold = domain.Faulty(domain.FieldError{
+	errMoveOnHold = domain.JoinFieldErrors(domain.FieldError{
 		Field: "moveTo", Words: "must stay empty while this case is under a legal hold; mark the entry without moving it",
 	})
 )

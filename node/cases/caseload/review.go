@@ -157,7 +157,7 @@ func (cs *Cases) SendBack(ctx context.Context, by domain.Actor, id domain.CaseID
 	}
 	err = cs.write(ctx, by, domain.Assign, ofSentBack, id, func(f *caseTx) error {
 		if len(faults) > 0 {
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		}
 		sent = SentBack{Objection: in, By: f.by, At: f.now}
 		if err := f.returnWork(&sent); err != nil {

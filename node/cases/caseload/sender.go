@@ -113,7 +113,7 @@ func (cs *Cases) OpenFrom(tx domain.Tx, by domain.Actor, in domain.Intake, from 
 	all, err := forms.Available(tx)
 	faults := in.Check(domain.Listed(in.At.In(cs.cfg.Zone)))
 	f, refused := cs.beginCase(tx, by, cs.newCase(by, in), in.At)
-	if err := cmp.Or(err, refused, domain.Faulty(faults...)); err != nil {
+	if err := cmp.Or(err, refused, domain.JoinFieldErrors(faults...)); err != nil {
 		return domain.Case{}, err
 	}
 	if _, err = f.enrol(by, in); err == nil {
@@ -175,7 +175,7 @@ func (cs *Cases) addOutsideNote(f *caseTx, n domain.Note) (err error) {
 	n.Kind, n.At, n.Written, n.Version = "progress", f.now, f.now, 1
 	n.ID, n.Case, n.By, n.Balai = domain.NoteID(cs.cfg.NewID()), f.c.ID, f.by, cs.cfg.Balai
 	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
-	if err := domain.Faulty(n.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(n.Check()...); err != nil {
 		return err
 	}
 	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {

@@ -67,7 +67,7 @@ func (a Assistance) RecordSession(ctx context.Context, by domain.Actor, id domai
 		faults.Text("activity", in.Activity, domain.MaxValue)
 		faults.Text("remark", in.Remark, domain.MaxText)
 		faults.Day("day", in.Day)
-		if err := cmp.Or(domain.Faulty(faults...), checkInCare(f.c)); err != nil {
+		if err := cmp.Or(domain.JoinFieldErrors(faults...), checkInCare(f.c)); err != nil {
 			return err
 		}
 		s, err1 := f.serviceOf(by, in)
@@ -103,7 +103,7 @@ func (f *caseTx) serviceOf(by domain.Actor, in Session) (care.Service, error) {
 	case found && (g.Outcome == "" || in.Corrects != "") && (reads || needs.worksOn(by, g)):
 		s.Component, s.Activity, s.Base, s.Partner = g.Component, g.Activity, g.Base, g.Partner
 	case in.Goal != "" || len(needs.components) == 0:
-		return s, domain.Faulty(domain.FieldError{Field: "goal", Words: "is not an open goal that you work on"})
+		return s, domain.JoinFieldErrors(domain.FieldError{Field: "goal", Words: "is not an open goal that you work on"})
 	default:
 		s.Component, s.Activity, s.Base = needs.components[0], strings.TrimSpace(in.Activity), "harian"
 		if _, lives := care.CurrentStay(stays, f.cfg.Balai); lives {
@@ -121,7 +121,7 @@ func (f *caseTx) serviceOf(by domain.Actor, in Session) (care.Service, error) {
 	} else if in.Minutes > 0 {
 		s.Amount, s.Unit = in.Minutes, minutes
 	}
-	return s, domain.Faulty(faults...)
+	return s, domain.JoinFieldErrors(faults...)
 }
 
 // putSession writes s as a new record, over the one that it corrects or completes, or not at all.
@@ -157,7 +157,7 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 	}
 	r := newRecord(f, s)
 	if len(sameDay) > 0 && !in.Again {
-		return r, domain.Faulty(
+		return r, domain.JoinFieldErrors(
 			domain.FieldError{Field: "again", Words: "this is recorded for that day already; say so if it was a further session"},
 		)
 	}

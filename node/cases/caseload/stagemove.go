@@ -32,7 +32,7 @@ func (cs *Cases) MoveStage(ctx context.Context, by domain.Actor, id domain.CaseI
 func (cs *Cases) MoveBack(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, to domain.Stage, why string, day domain.Day) (domain.Case, error) {
 	return cs.changeStage(ctx, by, id, version, why, day, func(f *caseTx, _ []stepRow) error {
 		if to > f.c.Stage && to.Valid() {
-			return domain.Faulty(domain.FieldError{Field: "stage", Words: "is not an earlier stage"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "stage", Words: "is not an earlier stage"})
 		}
 		return f.moveByHand(to, why)
 	})

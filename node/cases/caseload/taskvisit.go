@@ -24,7 +24,7 @@ func (k *Care) finishVisit(
 ) (r care.Record[care.Task], err error) {
 	faults := domain.Checker(fears.Check())
 	faults.Need("result", result, domain.MaxText)
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return r, err
 	}
 	err = k.cs.write(ctx, by, domain.AddToCase, ofTask, id, func(f *caseTx) (err error) {

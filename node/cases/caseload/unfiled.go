@@ -88,7 +88,7 @@ func (a Assistance) checkRecipient(tx domain.Tx, visit Draft, to domain.User) er
 	if err != nil || opens {
 		return err
 	}
-	return domain.Faulty(domain.FieldError{Field: "to", Words: "may not read this visit: choose somebody with the grant"})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "may not read this visit: choose somebody with the grant"})
 }
 
 // PassVisit gives an overdue visit to a social worker or a supervisor, who then reads and files it.
@@ -96,13 +96,13 @@ func (a Assistance) checkRecipient(tx domain.Tx, visit Draft, to domain.User) er
 // The error is Invalid with the field "to", NotFound or Forbidden.
 func (a Assistance) PassVisit(ctx context.Context, by domain.Actor, id string, to domain.UserID) error {
 	return a.cs.cfg.Write(ctx, by, access.AllowOffline, ofNotes, func(tx *domain.GuardedTx) error {
-		nobody := domain.Faulty(domain.FieldError{Field: "to", Words: "is missing"})
+		nobody := domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is missing"})
 		if !domain.IsID(string(to)) {
 			return nobody
 		}
 		colleague, faults, err1 := domain.MayWork(tx, "to", to, true)
 		visits, err2 := a.overdueVisits(tx)
-		if err := errors.Join(err1, err2, domain.Faulty(faults...)); err != nil {
+		if err := errors.Join(err1, err2, domain.JoinFieldErrors(faults...)); err != nil {
 			return err
 		}
 		i := slices.IndexFunc(visits, func(d Draft) bool { return d.Form == UnfiledVisit+id })

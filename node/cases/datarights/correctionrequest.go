@@ -131,7 +131,7 @@ func (f *requestForwarder) receive(tx domain.Tx, from domain.BalaiCode, m reques
 	faults.OneOf("kind", m.Asked.Kind, privacy.AskMend)
 	faults.NeedID("ref", m.File.Ref)
 	if len(faults) > 0 {
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	}
 	files, _ := f.shareOf(feature.TheFile)
 	held, err := files.Held(tx, from, m.File)

@@ -73,7 +73,7 @@ func (s *Service) decide(tx *domain.GuardedTx, by domain.Actor, r *row, c domain
 		f.OneOf("refuse", refuse, GroundsFor(r.Kind)...)
 		decided.State, decided.Ground = Refused, refuse
 		r.Outcome = decided
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	}
 	if r.Outcome = decided; r.Kind != feature.Erasure {
 		return nil
@@ -160,7 +160,7 @@ func (s *Service) NoteReply(ctx context.Context, by domain.Actor, id string, hol
 		} else if in.State == Posted {
 			l.Due = s.now().Add(letterTerm)
 		}
-		if err := domain.Faulty(f...); err != nil {
+		if err := domain.JoinFieldErrors(f...); err != nil {
 			return err
 		}
 		return s.save(tx, &r)

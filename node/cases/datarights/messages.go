@@ -74,7 +74,7 @@ func (w word) check(today domain.Day) error {
 		f.NeedDay("died", w.News.Died)
 		f.InOrder("died", w.News.Died, today.Plus(1)) // a balai further east may be a day ahead
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // An answer says how far a wish is at a balai, and at those whom it has told. It takes the place of the one before.
@@ -101,7 +101,7 @@ func (a answer) check() error {
 			}
 		}
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func (o Outcome) check(states []string) (f domain.Checker) {

@@ -96,7 +96,7 @@ func (s *Service) checkSignature(from domain.BalaiCode, w word) (none revocation
 	case isNews(w.Kind) || !record.IsSigned():
 		return none, nil
 	case max(len(sig.Incarnation), len(sig.Key), len(sig.Value)) > maxShort || !record.Verify():
-		return none, domain.Faulty(domain.FieldError{Field: "sig", Words: "is not in the list"})
+		return none, domain.JoinFieldErrors(domain.FieldError{Field: "sig", Words: "is not in the list"})
 	case !s.cfg.KeyWasValid(sig.Origin, sig.PublicKey(), time.UnixMilli(sig.At)):
 		return none, nil
 	}

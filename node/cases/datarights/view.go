@@ -126,7 +126,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (NoticeLis
 	var f domain.Checker
 	f.OneOfOrEmpty("view", q.View, Views...)
 	limit, err := paging.Limit(q.Limit)
-	if err := errors.Join(err, domain.Faulty(f...)); err != nil {
+	if err := errors.Join(err, domain.JoinFieldErrors(f...)); err != nil {
 		return NoticeList{}, err
 	}
 	all, err := s.All(ctx, by)

@@ -178,12 +178,12 @@ func (s *Service) Agree(ctx context.Context, by domain.Actor, id domain.CaseID, 
 	var agreed Contact
 	us := s.colleague(by, a.Phone)
 	err := s.cfg.WriteCase(ctx, by, Right, "agree to a contact", id, func(r *domain.GuardedTx, c domain.Case) error {
-		if err := domain.Faulty(append(checkTypedPhone(a.Phone), a.check()...)...); err != nil {
+		if err := domain.JoinFieldErrors(append(checkTypedPhone(a.Phone), a.check()...)...); err != nil {
 			return err
 		}
 		m, row, err := openContact(r, id, contact)
 		if err == nil && !row.Agreed {
-			if err = cmp.Or(refusal(obstacleOf(r, c)), domain.Faulty(us.check()...)); err == nil {
+			if err = cmp.Or(refusal(obstacleOf(r, c)), domain.JoinFieldErrors(us.check()...)); err == nil {
 				err = s.agree(r, m, &row, by.User, us, a.Details)
 			}
 		}
@@ -240,7 +240,7 @@ func (s *Service) Reunite(ctx context.Context, by domain.Actor, id domain.CaseID
 		var f domain.Checker
 		f.Day("day", day)
 		m, c, err := openContact(r, id, contact)
-		if err = cmp.Or(domain.Faulty(f...), err); err != nil {
+		if err = cmp.Or(domain.JoinFieldErrors(f...), err); err != nil {
 			return err
 		}
 		if c.State != Joined || !c.Here {
@@ -250,7 +250,7 @@ func (s *Service) Reunite(ctx context.Context, by domain.Actor, id domain.CaseID
 			f.Addf("day", "must lie between the beginning of the contact and today")
 		}
 		all, err := stored.Rows[contactRow](r, table.TracingContacts, id)
-		if err = cmp.Or(err, domain.Faulty(f...)); err != nil {
+		if err = cmp.Or(err, domain.JoinFieldErrors(f...)); err != nil {
 			return err
 		}
 		if !slices.ContainsFunc(all, func(c contactRow) bool { return c.Reunion != "" }) {

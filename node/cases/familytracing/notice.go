@@ -44,7 +44,7 @@ func (s *Service) Post(ctx context.Context, by domain.Actor, id domain.CaseID, p
 	var n noticeRow
 	p.Phone = s.colleague(by, p.Phone).Phone
 	err := s.cfg.WriteCase(ctx, by, Right, "post a notice", id, func(r *domain.GuardedTx, c domain.Case) error {
-		if err := cmp.Or(refusal(obstacleToBegin(r, c)), domain.Faulty(p.check(s.cfg.Now())...)); err != nil {
+		if err := cmp.Or(refusal(obstacleToBegin(r, c)), domain.JoinFieldErrors(p.check(s.cfg.Now())...)); err != nil {
 			return err
 		}
 		up, err := trackingRecords(r, func(m TrackingRecord) bool { return m.Slip != nil })
@@ -140,7 +140,7 @@ func (s *Service) Judge(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		case n.Ended != "" || n.Paused || !up:
 			return domain.Conflict.Because("one of the two notices is not up any more")
 		case j.Balai == s.cfg.Balai || theirs.Kind == n.Kind:
-			return domain.Faulty(domain.FieldError{Field: "notice", Words: "must be of another balai, and found if yours is sought"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "notice", Words: "must be of another balai, and found if yours is sought"})
 		}
 		if judged := passedAs(j.Balai, j.Notice); !slices.Contains(n.Passed, judged) {
 			n.Passed = append(n.Passed, judged)

@@ -103,7 +103,7 @@ func (s *Service) Ask(ctx context.Context, by domain.Actor, id domain.CaseID, a 
 	q := questionRow{Asker: s.colleague(by, a.Phone), Seed: oprf.NewSeed()}
 	err := s.cfg.WriteCase(ctx, by, Right, "ask for the person", id, func(r *domain.GuardedTx, c domain.Case) error {
 		if err := refusal(obstacleToBegin(r, c)); err != nil {
-			return cmp.Or(domain.Faulty(a.check(s.cfg.Now())...), err)
+			return cmp.Or(domain.JoinFieldErrors(a.check(s.cfg.Now())...), err)
 		}
 		p, err := domain.PersonFor(r, s.cfg.Authorizer, by, c)
 		if err != nil {
@@ -111,7 +111,7 @@ func (s *Service) Ask(ctx context.Context, by domain.Actor, id domain.CaseID, a 
 		}
 		m, err := s.newMatter(r, aQuestion, s.cfg.NewID(), id, QuestionDays)
 		q.Question = Question{ID: m.ID, At: m.Since, By: by.User, Basis: a.Basis, Keys: a.over(keysOf(p)), Until: m.Until, Reach: map[domain.BalaiCode]string{}}
-		if err := cmp.Or(err, domain.Faulty(q.check(s.cfg.Now())...)); err != nil {
+		if err := cmp.Or(err, domain.JoinFieldErrors(q.check(s.cfg.Now())...)); err != nil {
 			return err
 		}
 		others := s.others()

@@ -104,7 +104,7 @@ func (s *Service) Board(ctx context.Context, by domain.Actor, q Query) (page dom
 			c, _, failed := r.Listed(domain.ReadCase, m.Case)
 			all, err = append(all, Posted{*m.Slip, s.cfg.Balai, c.ID}), cmp.Or(err, failed)
 		}
-		return cmp.Or(err, domain.Faulty(f...))
+		return cmp.Or(err, domain.JoinFieldErrors(f...))
 	})
 	if err != nil {
 		return page, err

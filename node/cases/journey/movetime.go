@@ -13,7 +13,7 @@ import (
 const FieldSureOfTime = "sureOfTime"
 
 // ErrBeforePreviousStep refuses a move for which StepAfter finds a step, until staff confirm its time.
-var ErrBeforePreviousStep = domain.Faulty(domain.FieldError{
+var ErrBeforePreviousStep = domain.JoinFieldErrors(domain.FieldError{
 	Field: FieldSureOfTime, Words: "that time is before the previous step; correct it, or confirm it",
 })
 

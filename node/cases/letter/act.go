@@ -136,7 +136,7 @@ const maxWords = 1000
 func (svc *Service) Act(ctx context.Context, by domain.Actor, id ID, version uint64, act Act, words string) (View, error) {
 	words = strings.TrimSpace(words)
 	if len([]rune(words)) > maxWords {
-		return View{}, domain.Faulty(domain.FieldError{Field: "words", Words: "is too long"})
+		return View{}, domain.JoinFieldErrors(domain.FieldError{Field: "words", Words: "is too long"})
 	}
 	return svc.write(ctx, by, id, string(act), func(f *file) error { return svc.take(f, by, version, act, words) })
 }
@@ -192,7 +192,7 @@ func (svc *Service) take(f *file, by domain.Actor, version uint64, act Act, word
 		return domain.Stale(shown, next)
 	}
 	if act.NeedsWords() && words == "" {
-		return domain.Faulty(domain.FieldError{Field: "words", Words: "is missing"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "words", Words: "is missing"})
 	}
 	if err := svc.checkSignable(f, act); err != nil {
 		return err
@@ -296,7 +296,7 @@ func (svc *Service) checkComplete(f *file) error {
 			}
 		}
 	}
-	return domain.Faulty(f.l.Ready(names, svc.kinds.Telling)...)
+	return domain.JoinFieldErrors(f.l.Ready(names, svc.kinds.Telling)...)
 }
 
 // view is f as its page shows it to by.

@@ -51,7 +51,7 @@ func (c Config) Check() error {
 		"Keys":     c.Keys == nil,
 		"Name":     c.Name == nil,
 	})}
-	if err := domain.Faulty(c.Defaults.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(c.Defaults.Check()...); err != nil {
 		errs = append(errs, errors.Join(errors.New("letter: the usual settings"), err))
 	}
 	return errors.Join(errs...)

@@ -94,7 +94,7 @@ func (svc *Service) NoteDispatch(ctx context.Context, by domain.Actor, id ID, no
 		var faults domain.Checker
 		faults.Need("note", note, domain.MaxValue)
 		k, err := cardOf(r, id)
-		if err := cmp.Or(domain.Faulty(faults...), err); err != nil {
+		if err := cmp.Or(domain.JoinFieldErrors(faults...), err); err != nil {
 			return err
 		}
 		f, err := svc.openForDispatch(r, k)

@@ -47,7 +47,7 @@ func (b draftRequest) answer() string {
 // The error is Invalid, NotFound, Forbidden, or Conflict if the handoff has not reached that
 // step.
 func (svc *Service) Begin(ctx context.Context, by domain.Actor, in NewLetter) (View, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return View{}, err
 	}
 	b := draftRequest{in: in}
@@ -107,7 +107,7 @@ func checkHandoff(in NewLetter, h referral.Handoff) error {
 		}
 	}
 	if in.Case != "" && h.Case != "" && in.Case != h.Case {
-		return domain.Faulty(domain.FieldError{Field: "case", Words: "is not the case of this handoff"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "case", Words: "is not the case of this handoff"})
 	}
 	return nil
 }
@@ -221,7 +221,7 @@ func (svc *Service) draft(by domain.Actor, b draftRequest, c *domain.Case, known
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict: with
 // both texts if somebody else changed it meanwhile.
 func (svc *Service) Edit(ctx context.Context, by domain.Actor, id ID, version uint64, p Patch) (View, error) {
-	if err := domain.Faulty(p.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(p.Check()...); err != nil {
 		return View{}, err
 	}
 	return svc.write(ctx, by, id, string(Write), func(f *file) error {
@@ -258,7 +258,7 @@ func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 	for i, in := range p.Parts {
 		at := slices.IndexFunc(l.Parts, func(have Part) bool { return have.Key == in.Key })
 		if at < 0 {
-			return domain.Faulty(domain.FieldError{
+			return domain.JoinFieldErrors(domain.FieldError{
 				Field: fmt.Sprintf("parts.%d.key", i),
 				Words: "is no part of this letter",
 			})
@@ -269,7 +269,7 @@ func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 		return nil
 	}
 	if f.c != nil && f.c.NeedsGrant() && *p.Nature != SecretLetter {
-		return domain.Faulty(domain.FieldError{Field: "nature", Words: "must be confidential, because the case is"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "nature", Words: "must be confidential, because the case is"})
 	}
 	l.Nature = *p.Nature
 	initials, err := svc.initials(f)

@@ -20,7 +20,7 @@ func (svc *Service) List(ctx context.Context, by domain.Actor, q Query) (page do
 }
 
 func (svc *Service) list(ctx context.Context, by domain.Actor, q Query, visit cardVisitor) (page domain.Page[Card], err error) {
-	if err := domain.Faulty(q.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(q.Check()...); err != nil {
 		return page, err
 	}
 	q.Limit, _ = paging.Limit(q.Limit) // checked above
@@ -97,7 +97,7 @@ func matchesQuery(q Query, k Filing) bool {
 // Register returns the numbers of a year, in order of register and serial: each
 // one that was given, with its letter, and each that is void, with the reason.
 func (svc *Service) Register(ctx context.Context, by domain.Actor, year string) ([]RegisterEntry, error) {
-	if err := domain.Faulty(Query{Year: year}.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(Query{Year: year}.Check()...); err != nil {
 		return nil, err
 	}
 	var list []RegisterEntry

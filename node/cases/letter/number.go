@@ -215,7 +215,7 @@ const maxSkip = 10_000
 // with reason, so that the gap is seen.
 func (svc *Service) SkipNumbers(ctx context.Context, n uint64, reason string) error {
 	if n < 1 || n > maxSkip {
-		return domain.Faulty(domain.FieldError{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
 	}
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		s, err := svc.settings(tx)

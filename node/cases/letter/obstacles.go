@@ -35,7 +35,7 @@ func (f *file) checkReviewed() error {
 			faults.Addf(domain.IndexedFieldName("parts", i)+".text", outdatedWords)
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // obstacles puts signingRefusals into words.

@@ -46,7 +46,7 @@ func (svc *Service) Settings(ctx context.Context, by domain.Actor) (s Settings, 
 // The error is Invalid with the fields, Forbidden, or Conflict with both texts
 // if somebody else changed them meanwhile.
 func (svc *Service) SetUp(ctx context.Context, by domain.Actor, version uint64, s Settings) (Settings, error) {
-	if err := domain.Faulty(s.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(s.Check()...); err != nil {
 		return s, err
 	}
 	err := svc.cfg.Write(ctx, by, domain.SetUp, ofSettings, func(r *domain.GuardedTx) error {

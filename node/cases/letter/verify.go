@@ -13,7 +13,7 @@ import (
 // often.
 func (svc *Service) Verify(p Proof) (Verdict, error) {
 	if p.QR == "" && p.File == "" && p.Code == "" {
-		return Verdict{}, domain.Faulty(domain.FieldError{Field: "code", Words: "is missing"})
+		return Verdict{}, domain.JoinFieldErrors(domain.FieldError{Field: "code", Words: "is missing"})
 	}
 	allowed, flood := svc.guesses.let(p.Source, svc.cfg.Clock())
 	if !allowed {

@@ -44,7 +44,7 @@ func (p *Service) FindSubject(ctx context.Context, by domain.Actor, q SubjectQue
 	err = p.guard.ForReading().Read(ctx, by, domain.KeepPrivacy, "search", func(r *domain.GuardedTx) error {
 		number := tidyNumber(q.Number)
 		if number == "" {
-			return domain.Faulty(domain.FieldError{Field: "number", Words: "is not a case number such as SRK-2026-00012"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "number", Words: "is not a case number such as SRK-2026-00012"})
 		}
 		id, err := caseNumbered(r, number)
 		if err != nil {

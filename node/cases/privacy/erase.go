@@ -21,7 +21,7 @@ import (
 // erased while somebody works with them. The error is Invalid with the faulty
 // fields, Conflict, NotFound or Forbidden.
 func (p *Service) AskErasure(ctx context.Context, by domain.Actor, id domain.CaseID, in NewErasure) (Erasure, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return Erasure{}, err
 	}
 	now := p.clock().UTC()
@@ -99,7 +99,7 @@ func (p *Service) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err erro
 // said before. The error is Invalid, Conflict, NotFound or Forbidden.
 func (p *Service) Spare(ctx context.Context, by domain.Actor, id string, in SparedTraces) (e Erasure, err error) {
 	if len(in.Traces) > domain.MaxRows || slices.ContainsFunc(in.Traces, func(s string) bool { return !domain.IsID(s) }) {
-		return e, domain.Faulty(domain.FieldError{Field: "traces", Words: "is not in the list"})
+		return e, domain.JoinFieldErrors(domain.FieldError{Field: "traces", Words: "is not in the list"})
 	}
 	err = p.changeErasure(ctx, by, id, "spared", func(stored *Erasure) { stored.Spared = in.Traces; e = *stored })
 	if err == nil {

@@ -23,7 +23,7 @@ func holdOf(tx domain.Tx, id domain.CaseID) (h Hold, found bool, err error) {
 // it. A second one takes the place of the first. The error is Invalid with the
 // faulty fields, NotFound or Forbidden.
 func (p *Service) Hold(ctx context.Context, by domain.Actor, id domain.CaseID, in NewHold) (Hold, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return Hold{}, err
 	}
 	h := Hold{Case: id, Since: p.clock().UTC(), By: by.User, NewHold: in}

@@ -19,7 +19,7 @@ import (
 func (p *Service) NoteIncident(ctx context.Context, by domain.Actor, in NewBreach) (Breach, error) {
 	now := p.clock().UTC()
 	in.Digest = strings.ToLower(in.Digest)
-	if err := domain.Faulty(in.Check(now)...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check(now)...); err != nil {
 		return Breach{}, err
 	}
 	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
@@ -30,7 +30,7 @@ func (p *Service) NoteIncident(ctx context.Context, by domain.Actor, in NewBreac
 		}
 		copies, err := copiesOf(r, in.Digest)
 		if err == nil && in.Digest != "" && len(copies) == 0 {
-			return domain.Faulty(domain.FieldError{Field: "digest", Words: "is of no document here"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "digest", Words: "is of no document here"})
 		}
 		return err
 	})
@@ -73,7 +73,7 @@ func (p *Service) ChangeIncident(
 		if was.Version != version {
 			return domain.Stale(was, out)
 		}
-		if err := domain.Faulty(patchFieldErrors(out, now)...); err != nil {
+		if err := domain.JoinFieldErrors(patchFieldErrors(out, now)...); err != nil {
 			return err
 		}
 		return putIncident(tx, out)

@@ -66,7 +66,7 @@ func New(c Config) (*Service, error) {
 // fields, NotFound or Forbidden.
 func (p *Service) AskRequest(ctx context.Context, by domain.Actor, id domain.CaseID, in NewSubjectRequest) (SubjectRequest, error) {
 	now := p.clock().UTC()
-	if err := domain.Faulty(in.Check(now)...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check(now)...); err != nil {
 		return SubjectRequest{}, err
 	}
 	if in.At.IsZero() {
@@ -91,7 +91,7 @@ func (p *Service) AskRequest(ctx context.Context, by domain.Actor, id domain.Cas
 func (p *Service) AnswerRequest(
 	ctx context.Context, by domain.Actor, id domain.CaseID, request string, in SubjectAnswer,
 ) (r SubjectRequest, err error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return r, err
 	}
 	err = p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.GuardedTx, c domain.Case) error {
@@ -162,7 +162,7 @@ const RestrictedThere = "Yang bersangkutan meminta agar pemakaian datanya dibata
 // Restrict lets nothing more of the person of a case leave the balai, and so ends what is under way.
 // Whoever holds something of them is told, and the requests for it end. A second call changes nothing.
 func (p *Service) Restrict(ctx context.Context, by domain.Actor, id domain.CaseID, in NewRestriction) (Restriction, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return Restriction{}, err
 	}
 	by.TakesBack = true

@@ -105,7 +105,7 @@ type failure struct {
 
 // Senders returns a sender for each way that is set up. The error is Invalid for wrong settings.
 func Senders(c Config) (all []*Sender, err error) {
-	if err := domain.Faulty(c.FieldErrors()...); err != nil {
+	if err := domain.JoinFieldErrors(c.FieldErrors()...); err != nil {
 		return nil, err
 	}
 	if c.Relay != "" {

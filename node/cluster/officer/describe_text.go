@@ -62,7 +62,7 @@ func (d *describer) circular(text string) error {
 	kind, name, title, checksum := match[1], match[2], match[3], match[4]
 	sum := sha256.Sum256(d.request.File)
 	if hex.EncodeToString(sum[:]) != checksum {
-		return domain.Faulty(domain.FieldError{Field: "file", Words: "is missing, or is not the one that the text names"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is missing, or is not the one that the text names"})
 	}
 	if kind == "withdrawal" {
 		return d.withdrawal(text, name, checksum)

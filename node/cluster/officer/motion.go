@@ -72,7 +72,7 @@ func claimed(m membership.Motion) (claim ledger.Motion, body ledger.Body, err er
 // Invalid, with their field.
 func BodyOf(act ledger.Act, code domain.BalaiCode, t membership.MotionTerms) (s ledger.Subject, body ledger.Body, err error) {
 	wrong := func(field, words string) error {
-		return domain.Faulty(domain.FieldError{Field: field, Words: words})
+		return domain.JoinFieldErrors(domain.FieldError{Field: field, Words: words})
 	}
 	s = ledger.FederationSubject()
 	switch act {

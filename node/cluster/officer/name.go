@@ -43,7 +43,7 @@ var (
 // checkName returns an Invalid error unless a key may have this name.
 func checkName(name string) error {
 	if !utf8.ValidString(name) || utf8.RuneCountInString(name) > maxNameLength || !validName.MatchString(name) {
-		return domain.Faulty(domain.FieldError{
+		return domain.JoinFieldErrors(domain.FieldError{
 			Field: "name",
 			Words: "begins with a letter and has at most 80 letters, digits, blanks, dots, commas, apostrophes and dashes",
 		})

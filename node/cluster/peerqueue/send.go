@@ -57,7 +57,7 @@ func (c *Courier) send(tx domain.Tx, r disclosure.DisclosurePermit, m Message) e
 		return fmt.Errorf("a message of kind %s is not released for its balai", m.Kind)
 	}
 	if known, err := c.mayAddress(tx, m.To); !known {
-		return cmp.Or(err, domain.Faulty(domain.FieldError{Field: "to", Words: "is not another balai with a node"}))
+		return cmp.Or(err, domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is not another balai with a node"}))
 	}
 	if m.About == "" {
 		return fmt.Errorf("a message of kind %s does not say what it is about", m.Kind)

@@ -60,7 +60,7 @@ go (go[0-9a-z.]{1,20})
 
 // ParseManifest reads the text of a manifest. The error is Invalid.
 func ParseManifest(text string) (Manifest, error) {
-	wrong := domain.Faulty(domain.FieldError{Field: "text", Words: "is not the file RELEASE that make dist writes"})
+	wrong := domain.JoinFieldErrors(domain.FieldError{Field: "text", Words: "is not the file RELEASE that make dist writes"})
 	if len(text) > manifestBytes {
 		return Manifest{}, wrong
 	}

@@ -254,7 +254,7 @@ func (s *Service) sign(ctx context.Context, by domain.Actor, sig ReleaseSignatur
 		return err
 	}
 	if !e.judge(s.council, s.earlier) {
-		return domain.Faulty(domain.FieldError{Field: "approval", Words: "is not that of an officer of this federation on this release"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "approval", Words: "is not that of an officer of this federation on this release"})
 	}
 	next := merged(s.council, s.earlier, slices.Concat(s.list, list{e}))
 	switch i := slices.IndexFunc(next, func(x entry) bool { return x.Text == e.Text }); {

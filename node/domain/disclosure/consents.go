@@ -123,5 +123,5 @@ func (s Standing) ageRefusal(to Recipient, now time.Time) error {
 	case slices.ContainsFunc(onFile, func(c domain.Consent) bool { return c.NeedsGuardian }):
 		f.Addf("basis", "a child gave this consent alone; ask a parent or guardian, or name another basis and why")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }

@@ -156,7 +156,7 @@ func (s Standing) refusalFor(to Recipient, now time.Time) error {
 	if to.kind == toBalai {
 		words = "there is no consent to share this case with " + string(to.code) + "; record one, or name another basis and why"
 	}
-	return refusal{domain.Faulty(domain.FieldError{Field: "basis", Words: words}), obstacle}
+	return refusal{domain.JoinFieldErrors(domain.FieldError{Field: "basis", Words: words}), obstacle}
 }
 
 // Agreed reports whether a consent to share with a recipient holds. It releases nothing.

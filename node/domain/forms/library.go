@@ -86,7 +86,7 @@ func Read(raw []byte) (Form, error) {
 	if d.More() {
 		return f, domain.Invalid.Because("there is more than one form in this JSON")
 	}
-	return f, domain.Faulty(f.CheckUnnumbered()...)
+	return f, domain.JoinFieldErrors(f.CheckUnnumbered()...)
 }
 
 // CheckUnnumbered is Check for a form that may still wait for its version.

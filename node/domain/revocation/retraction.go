@@ -108,5 +108,5 @@ func ParseRetraction(says string) (r Retraction, err error) {
 	if err := json.Unmarshal([]byte(says), &r); err != nil {
 		return r, fmt.Errorf("read a retraction: %w", err)
 	}
-	return r, domain.Faulty(r.Check()...)
+	return r, domain.JoinFieldErrors(r.Check()...)
 }

@@ -84,7 +84,7 @@ func (in NewBatch) checkShape() error {
 			f.Addf(part.field, "does not go with this action")
 		}
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // check reports at its field what would otherwise be the reason to leave out everybody.
@@ -120,7 +120,7 @@ func (in NewBatch) check(tx domain.Tx, today domain.Day) (err error) {
 	if err != nil {
 		return err
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func checkNotFuture(f *domain.Checker, field string, day, today domain.Day) {

@@ -42,7 +42,7 @@ func (s step) review(ctx context.Context) error {
 	for _, id := range s.in.Meeting.Staff {
 		colleague, err := s.cfg.Actor(id, s.by.Via)
 		if errors.Is(err, domain.Unknown) {
-			return domain.Faulty(domain.FieldError{Field: "meeting.staff", Words: "has left: choose somebody who works here"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "meeting.staff", Words: "has left: choose somebody who works here"})
 		} else if err != nil {
 			return err
 		}
@@ -65,7 +65,7 @@ func (s step) checkReview(tx domain.Tx, c domain.Case) error {
 		return err
 	}
 	if doubts := care.DayDoubts(c, s.in.Meeting.Day, s.cfg.Now()); len(doubts) > 0 {
-		return domain.Faulty(domain.FieldError{Field: doubts[0].Field, Words: doubts[0].Words})
+		return domain.JoinFieldErrors(domain.FieldError{Field: doubts[0].Field, Words: doubts[0].Words})
 	}
 	conferences, err := care.RecordsOf[care.Conference](tx, table.Conferences, c.ID)
 	if err != nil {

@@ -76,7 +76,7 @@ func (s step) addService(ctx context.Context) error {
 
 func (s step) checkService(tx domain.Tx, c domain.Case) error {
 	if doubts := care.DayDoubts(c, s.in.Service.Day, s.cfg.Now()); len(doubts) > 0 {
-		return domain.Faulty(domain.FieldError{Field: doubts[0].Field, Words: doubts[0].Words})
+		return domain.JoinFieldErrors(domain.FieldError{Field: doubts[0].Field, Words: doubts[0].Words})
 	}
 	if err := checkIsNew(tx, table.Services, c.ID, *s.in.Service); err != nil {
 		return err
@@ -181,7 +181,7 @@ func (s step) checkReferral(_ domain.Tx, c domain.Case) error {
 	obstacles, err := s.cfg.ReferralObstacles(c)
 	for _, o := range obstacles {
 		if o.Case == c.ID { // the others are about the node, and pass by themselves
-			return domain.Faulty(domain.FieldError{Field: o.Field, Words: o.Words})
+			return domain.JoinFieldErrors(domain.FieldError{Field: o.Field, Words: o.Words})
 		}
 	}
 	return err

@@ -16,7 +16,7 @@ func (s *Service) Select(ctx context.Context, by domain.Actor, in Selection) (id
 		ids = slices.Clone(in.Cases)
 	case len(in.Cases) > 0 || in.Filter != nil && in.From != "":
 		f.Addf("cases", "give only one of cases, filter and from")
-		err = domain.Faulty(f...)
+		err = domain.JoinFieldErrors(f...)
 	case in.Filter != nil:
 		ids, err = s.cfg.Matches(ctx, by, *in.Filter, MaxCases)
 	default:
@@ -39,7 +39,7 @@ func (s *Service) Select(ctx context.Context, by domain.Actor, in Selection) (id
 	case slices.ContainsFunc(ids, func(id domain.CaseID) bool { return !domain.IsID(string(id)) }):
 		f.Addf("cases", "is not an id")
 	}
-	return ids, domain.Faulty(f...)
+	return ids, domain.JoinFieldErrors(f...)
 }
 
 func (s *Service) casesOf(ctx context.Context, by domain.Actor, id string) (ids []domain.CaseID, err error) {
@@ -62,7 +62,7 @@ type candidate struct {
 // Preview freezes a selection, and says who would be left out and why. It changes no case.
 func (s *Service) Preview(ctx context.Context, by domain.Actor, in NewBatch) (Batch, error) {
 	if PermissionOf(in.Action) == "" {
-		return Batch{}, domain.Faulty(domain.FieldError{Field: "action", Words: "is not in the list"})
+		return Batch{}, domain.JoinFieldErrors(domain.FieldError{Field: "action", Words: "is not in the list"})
 	}
 	ids, selectionErr := s.Select(ctx, by, in.Selection)
 	h := header{

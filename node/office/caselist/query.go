@@ -40,7 +40,7 @@ const MaxQuery = 1500
 const andPrefix = "and."
 
 func invalid(words string) error {
-	return domain.Faulty(domain.FieldError{Field: "filter", Words: words})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "filter", Words: words})
 }
 
 var (

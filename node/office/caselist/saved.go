@@ -69,7 +69,7 @@ func (s *Service) Save(ctx context.Context, by domain.Actor, list SavedList) (Sa
 	err := s.cfg.Write(ctx, by, list.permission(), "saved list", func(r *domain.GuardedTx) (err error) {
 		var faults domain.Checker
 		faults.Need("name", list.Name, MaxName)
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		req := request{by: by, today: dayOf(s.cfg.Now()), catalogue: &catalogue{tx: r}}

@@ -171,7 +171,7 @@ func readHolidays(rows []listRow) (Content, error) {
 	if year, _ := strconv.Atoi(yearOf(days[0])); len(f) == 0 && !(care.Calendar{Holidays: days}).Knows(year) {
 		return Content{}, domain.Invalid.Because("this is not the whole year: it has no national holiday whose date moves")
 	}
-	return Content{Holidays: days}, domain.Faulty(f...)
+	return Content{Holidays: days}, domain.JoinFieldErrors(f...)
 }
 
 var isYear = regexp.MustCompile(`^\d{4}$`).MatchString
@@ -199,7 +199,7 @@ func readLaws(rows []listRow) (Content, error) {
 		}
 		laws = append(laws, l)
 	}
-	return Content{Laws: laws}, domain.Faulty(f...)
+	return Content{Laws: laws}, domain.JoinFieldErrors(f...)
 }
 
 func readServices(rows []listRow) (Content, error) {
@@ -220,7 +220,7 @@ func readServices(rows []listRow) (Content, error) {
 		}
 		lines = append(lines, l)
 	}
-	return Content{Services: lines}, domain.Faulty(f...)
+	return Content{Services: lines}, domain.JoinFieldErrors(f...)
 }
 
 // use puts content into use at this balai.

@@ -33,7 +33,7 @@ func (p Paper) Read() (Text, Content, error) {
 	return t, c, err
 }
 
-var errOtherFile = domain.Faulty(domain.FieldError{Field: "file", Words: "is missing, or is not the one that the text names"})
+var errOtherFile = domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is missing, or is not the one that the text names"})
 
 // Propose returns the paper that makes a file the next version of its subject. Nothing is kept before an
 // officer has signed it. The error is Invalid, Forbidden or Unavailable.

@@ -118,5 +118,5 @@ func (k listKind) rowsBelow(heading sheet.Row, below []sheet.Row) (rows []listRo
 		}
 		rows = append(rows, row)
 	}
-	return rows, domain.Faulty(f...)
+	return rows, domain.JoinFieldErrors(f...)
 }

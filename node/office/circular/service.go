@@ -309,7 +309,7 @@ func (s *Service) Sign(ctx context.Context, by domain.Actor, sig CircularSignatu
 			return err
 		}
 		if len(c.Valid(Purpose, sig.Text, []multisig.Approval{sig.Approval})) == 0 {
-			return domain.Faulty(
+			return domain.JoinFieldErrors(
 				domain.FieldError{Field: "approval", Words: "is not that of an officer of this federation on this circular"},
 			)
 		}

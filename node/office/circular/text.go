@@ -56,7 +56,7 @@ func ParseText(s string) (t Text, err error) {
 			return t, nil
 		}
 	}
-	return Text{}, domain.Faulty(domain.FieldError{Field: "text", Words: "is not the text of a circular"})
+	return Text{}, domain.JoinFieldErrors(domain.FieldError{Field: "text", Words: "is not the text of a circular"})
 }
 
 // Compose checks a file from Prepare, and returns the text of its first version. Next raises the version above
@@ -65,7 +65,7 @@ func Compose(kind, title string, file []byte, now time.Time) (Text, error) {
 	var f domain.Checker
 	f.OneOf("kind", kind, Kinds...)
 	f.Need("title", title, maxTitle)
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return Text{}, err
 	}
 	c, err := Read(kind, file)

@@ -79,7 +79,7 @@ func Read(in PastedSection) Paste {
 	if choices > maxPastedChoices {
 		var faults domain.Checker
 		faults.Addf("questions", "have more than %d choices in all; paste them in parts", maxPastedChoices)
-		return Paste{in: in, refusal: domain.Faulty(faults...)}
+		return Paste{in: in, refusal: domain.JoinFieldErrors(faults...)}
 	}
 	return p
 }
@@ -94,7 +94,7 @@ func (in PastedQuestions) checkSize() error {
 	}
 	check("questions", in.Questions)
 	check("choices", in.Choices)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // AddSection appends a section, and one more for each heading in the text. A heading in the first line replaces the title.
@@ -113,7 +113,7 @@ func (p Paste) AddSection(f *forms.Form) error {
 func (in PastedSection) CheckTitle() error {
 	var faults domain.Checker
 	faults.Need("title", in.Title, domain.MaxValue)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // AddQuestions appends questions to a section. Those with points count in its score. Each heading in the text begins
@@ -146,7 +146,7 @@ func (p Paste) AddQuestions(f *forms.Form, sectionKey string) error {
 		}
 		addPart(&faults, f, &f.Sections[at], part, in)
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 func addPart(faults *domain.Checker, f *forms.Form, section *forms.Section, part Part, in PastedQuestions) {

@@ -57,7 +57,7 @@ func reworded(l domain.Label, indonesian string) domain.Label {
 func Rename(f *forms.Form, w Wording) error {
 	var faults domain.Checker
 	w.apply(&faults, &f.Title, &f.Hint)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // A QuestionEdit is all that the editor sets in a question.
@@ -104,7 +104,7 @@ func EditQuestion(f *forms.Form, at Place, in QuestionEdit) error {
 		removeFromScores(f, at)
 	}
 	dropDanglingGoals(f)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // IsNumeric reports whether a question is answered with a number.
@@ -266,7 +266,7 @@ func EditSection(f *forms.Form, key string, in SectionEdit) error {
 	position := 1 + slices.IndexFunc(f.Sections, func(s forms.Section) bool { return s.Key == in.After })
 	f.Sections = slices.Insert(f.Sections, position, section)
 	dropDanglingGoals(f)
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // RetireSection stops asking a section, and ends its scores.
@@ -305,5 +305,5 @@ func EditScore(f *forms.Form, key string, in ScoreEdit) error {
 	}
 	slices.SortFunc(bands, func(a, b forms.Band) int { return cmp.Compare(a.From, b.From) })
 	score.Title, score.How, score.Bands, score.Danger = reworded(score.Title, in.Title), in.How, bands, in.Thresholds
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }

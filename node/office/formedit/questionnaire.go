@@ -112,7 +112,7 @@ func (q Questionnaire) OpenDoubts() error {
 			faults.OneOf("readings."+d.ID, "", domain.StringsOf(d.Readings...)...)
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // withDefaults keeps what released programs send valid. Without readings nothing is asked, and choices in words

@@ -124,7 +124,7 @@ func (st *state) put(f forms.Form) error {
 	f.Balai, f.Version, f.From, f.Until = st.base.Balai, 0, string(st.base.Today()), ""
 	fillEnglish(&f)
 	was, inUse := forms.Current(st.library, f.Code, st.base.Now())
-	if err := cmp.Or(checkUsable(was, f), domain.Faulty(f.CheckUnnumbered()...)); err != nil {
+	if err := cmp.Or(checkUsable(was, f), domain.JoinFieldErrors(f.CheckUnnumbered()...)); err != nil {
 		return err
 	}
 	before, drafted := st.ByCode[f.Code]

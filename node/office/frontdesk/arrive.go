@@ -41,7 +41,7 @@ func (svc *Service) checkArrival(a Arrival) error {
 	if !a.Appointment.IsZero() && domain.DayOf(a.Appointment.In(svc.cfg.Zone)) != svc.cfg.Today() {
 		f.Addf("appointment", "is not today")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Arrive gives a visitor a number. An emergency also opens a case, so that it reaches whoever is on

@@ -94,7 +94,7 @@ func openDesk(tx domain.Tx, letter string) (Desk, error) {
 	l, err := loadDesks(tx)
 	d, found := domain.First(l.Desks, func(d Desk) bool { return !d.Closed && (letter == "" || d.Letter == letter) })
 	if err == nil && !found {
-		err = domain.Faulty(domain.FieldError{Field: "desk", Words: "is not an open desk of this balai"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "desk", Words: "is not an open desk of this balai"})
 	}
 	return d, err
 }
@@ -117,7 +117,7 @@ func (svc *Service) Desks(ctx context.Context, by domain.Actor) (l DeskList, err
 
 // SetDesk adds a desk, or replaces the one with its letter, in the list that was seen at version.
 func (svc *Service) SetDesk(ctx context.Context, by domain.Actor, version uint64, d Desk) (l DeskList, err error) {
-	if err := domain.Faulty(d.check()...); err != nil {
+	if err := domain.JoinFieldErrors(d.check()...); err != nil {
 		return l, err
 	}
 	d.Bidang = d.Bidang.OrDefault()
@@ -131,7 +131,7 @@ func (svc *Service) SetDesk(ctx context.Context, by domain.Actor, version uint64
 		l.Desks = append(slices.DeleteFunc(l.Desks, func(old Desk) bool { return old.Letter == d.Letter }), d)
 		slices.SortFunc(l.Desks, func(a, b Desk) int { return strings.Compare(a.Letter, b.Letter) })
 		if !slices.ContainsFunc(l.Desks, func(d Desk) bool { return !d.Closed }) {
-			return domain.Faulty(domain.FieldError{Field: "closed", Words: "one desk must stay open"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "closed", Words: "one desk must stay open"})
 		}
 		l.Version++
 		return put(tx, table.Settings, desksRow, l)

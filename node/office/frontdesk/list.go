@@ -92,7 +92,7 @@ func (svc *Service) matching(tx domain.Tx, q Query) (list []Ticket, counts map[S
 		f.Addf("month", "is not a month such as 2026-11")
 	}
 	f.OneOfOrEmpty("state", string(q.State), domain.StringsOf(States...)...)
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return nil, nil, err
 	}
 	list, err = stored.WithPrefix[Ticket](tx, table.Tickets, domain.NodeOwner, cmp.Or(q.Month, string(q.Day), string(svc.cfg.Today())))

@@ -97,7 +97,7 @@ func countEnd(tx domain.Tx, t Ticket, n int) error {
 // Month returns the sums of each desk at which a visit of a month, such as 2026-11, has ended.
 func (svc *Service) Month(ctx context.Context, by domain.Actor, month string) (desks []DeskMonth, err error) {
 	if !domain.Day(month + "-01").Valid() {
-		return nil, domain.Faulty(domain.FieldError{Field: "month", Words: "is not a month such as 2026-11"})
+		return nil, domain.JoinFieldErrors(domain.FieldError{Field: "month", Words: "is not a month such as 2026-11"})
 	}
 	err = svc.peek(ctx, by, func(tx *domain.GuardedTx) error {
 		desks, err = stored.WithPrefix[DeskMonth](tx, table.DeskMonths, domain.NodeOwner, month)

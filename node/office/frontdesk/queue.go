@@ -71,7 +71,7 @@ func (svc *Service) Queues(ctx context.Context, by domain.Actor) (queues []DeskQ
 // CallNext calls whoever is first at a desk. The error is Conflict if nobody waits there.
 func (svc *Service) CallNext(ctx context.Context, by domain.Actor, desk string) (t Ticket, err error) {
 	if !isDeskLetter(desk) {
-		return t, domain.Faulty(domain.FieldError{Field: "desk", Words: "must be one letter from A to Z"})
+		return t, domain.JoinFieldErrors(domain.FieldError{Field: "desk", Words: "must be one letter from A to Z"})
 	}
 	err = svc.cfg.Write(ctx, by, access.ServeCounter, "desk "+desk, func(tx *domain.GuardedTx) error {
 		queues, err := svc.queues(tx)

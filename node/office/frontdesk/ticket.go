@@ -150,7 +150,7 @@ func (e TicketEnd) check() (f domain.Checker) {
 // End ends a visit and counts it in the month in which the visitor came. An urgent visitor who missed
 // the call stays on the pages of the day until the visit is ended once more, with what was done.
 func (svc *Service) End(ctx context.Context, by domain.Actor, id TicketID, e TicketEnd) (Ticket, error) {
-	if err := domain.Faulty(e.check()...); err != nil {
+	if err := domain.JoinFieldErrors(e.check()...); err != nil {
 		return Ticket{}, err
 	}
 	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.GuardedTx, t *Ticket) error {
@@ -160,7 +160,7 @@ func (svc *Service) End(ctx context.Context, by domain.Actor, id TicketID, e Tic
 		}
 		again := t.State == Left
 		if again && e.State == Left && domain.Visible(e.Answer) == "" {
-			return domain.Faulty(domain.FieldError{Field: "answer", Words: "is missing"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "answer", Words: "is missing"})
 		}
 		row.Answer, row.To, row.EndedBy = e.Answer, e.To, by.User
 		if err := undoMiss(tx, t); err != nil {

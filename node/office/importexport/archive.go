@@ -46,7 +46,7 @@ type Archive struct {
 // The error is Invalid for an unknown kind, NotFound or Forbidden.
 func (svc *Service) Archive(ctx context.Context, by domain.Actor, id domain.CaseID, kind string) (Archive, error) {
 	if kind != WholeCase && kind != SubjectCopy {
-		return Archive{}, domain.Faulty(domain.FieldError{Field: "kind", Words: "must be whole or subject"})
+		return Archive{}, domain.JoinFieldErrors(domain.FieldError{Field: "kind", Words: "must be whole or subject"})
 	}
 	var b caseload.Bundle
 	// What is of a secrecy group needs its grant, also where the case as a whole does not.

@@ -19,7 +19,7 @@ import (
 func checkKind(kind string) error {
 	var f domain.Checker
 	f.OneOfOrEmpty("kind", kind, ImportKinds...)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Template returns an empty workbook for a kind of import. Its columns are text, so that no NIK is rounded, and a

@@ -319,5 +319,5 @@ func (u *Upload) judgeRows(rows []ImportRow, today time.Time) {
 }
 
 func fileFault(words string) error {
-	return domain.Faulty(domain.FieldError{Field: "file", Words: words})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: words})
 }

@@ -93,7 +93,7 @@ type FeedPerson struct {
 //
 // The error is Invalid or Forbidden.
 func (svc *Service) Feed(ctx context.Context, by domain.Actor, o FeedOrder) (paging.File, error) {
-	if err := domain.Faulty(o.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(o.Check()...); err != nil {
 		return paging.File{}, err
 	}
 	f := Feed{Layout: FeedLayout, Balai: svc.cfg.Balai, Month: o.Month, Made: svc.now()}

@@ -45,7 +45,7 @@ func readBook(content []byte) (sheet.Book, error) {
 	}
 	text, err := textfile.Decode(content)
 	if err != nil {
-		return sheet.Book{}, domain.Faulty(domain.FieldError{Field: "file", Words: err.Error()})
+		return sheet.Book{}, domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: err.Error()})
 	}
 	var feed looseFeed
 	if err := decodeJSON(text, &feed); err != nil {

@@ -308,7 +308,7 @@ func (svc *Service) Rows(ctx context.Context, by domain.Actor, id ImportID, stat
 	}
 	from, err := paging.NumberIn(cursor, 0)
 	faults = append(faults, domain.FieldErrors(err)...)
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return page, err
 	}
 	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "import rows", func(tx *domain.GuardedTx) error {
@@ -379,7 +379,7 @@ func (svc *Service) Map(ctx context.Context, by domain.Actor, id ImportID, versi
 	return svc.startWork(ctx, by, domain.PrepareImport, "map import", id, version, from, func(tx domain.Tx, u *Upload) error {
 		questions, targets := u.answered(m)
 		m.Targets = targets
-		if err := domain.Faulty(m.Check(*u, domain.Listed(svc.cfg.Now()))...); err != nil {
+		if err := domain.JoinFieldErrors(m.Check(*u, domain.Listed(svc.cfg.Now()))...); err != nil {
 			return err
 		}
 		if err := cmp.Or(svc.mayReplaceUploader(tx, by, *u), mayOpenSecrets(by, *u, questions)); err != nil {

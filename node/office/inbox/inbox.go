@@ -165,7 +165,7 @@ func (q Query) check() error {
 	if q.Status != "" && q.Channel == "" {
 		f.Addf("door", "is missing")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // List returns a page of a box: what is urgent first, then by deadline, and of what has ended the newest.

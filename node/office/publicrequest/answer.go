@@ -53,7 +53,7 @@ type IssuedCode struct {
 
 // TakeDown stores a request that came by telephone, by letter or from another system.
 func (s *Service) TakeDown(ctx context.Context, by domain.Actor, in Submission) (IssuedCode, error) {
-	return s.issue(ctx, by, in, func(*domain.GuardedTx, *record) error { return domain.Faulty(in.check()...) })
+	return s.issue(ctx, by, in, func(*domain.GuardedTx, *record) error { return domain.JoinFieldErrors(in.check()...) })
 }
 
 func (s *Service) issue(
@@ -95,7 +95,7 @@ func (s *Service) Reply(ctx context.Context, by domain.Actor, id ID, version uin
 	f.Prose("text", in.Text, MaxMessage, a == Appointment{} && !in.Cancel)
 	var doubts []domain.Warning
 	out, err := s.change(ctx, by, id, version, "request reply", func(_ *domain.GuardedTx, r *record) (err error) {
-		if err = domain.Faulty(f...); err == nil && (in.Text != "" || a.Day != "") {
+		if err = domain.JoinFieldErrors(f...); err == nil && (in.Text != "" || a.Day != "") {
 			if err := s.addReply(r, in.Text); err != nil {
 				return err
 			}
@@ -185,7 +185,7 @@ func (s *Service) Close(ctx context.Context, by domain.Actor, id ID, version uin
 		f.OneOfOrEmpty("agreedHow", in.AgreedHow, caseload.AllWays...)
 		f.ID("known", string(in.Known))
 		if f != nil {
-			return domain.Faulty(f...)
+			return domain.JoinFieldErrors(f...)
 		}
 		if err := s.joinKnown(tx, r, by, in.Known); err != nil {
 			return err
@@ -265,7 +265,7 @@ func (s *Service) waitForLead(r *record, by domain.Actor) error {
 }
 
 // ErrUnknownCase is the fault of RequestEnding.Known.
-var ErrUnknownCase = domain.Faulty(domain.FieldError{Field: "known", Words: "is no case that you may read"})
+var ErrUnknownCase = domain.JoinFieldErrors(domain.FieldError{Field: "known", Words: "is no case that you may read"})
 
 // showOutcome lets the code show an outcome without a case. Of a case only its own consents tell.
 func (s *Service) showOutcome(r *record, in RequestEnding) error {

@@ -101,7 +101,7 @@ func (s *Service) SetHours(ctx context.Context, by domain.Actor, h BookingHours)
 		if err != nil {
 			return err
 		}
-		if err := domain.Faulty(f...); err != nil {
+		if err := domain.JoinFieldErrors(f...); err != nil {
 			return err
 		}
 		if err := tx.Put(table.Settings, domain.NodeOwner, hoursRow, h); err != nil {

@@ -34,7 +34,7 @@ const leastNonce = 26
 //
 // The error is Invalid or TooMany.
 func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission) (code string, err error) {
-	if err := domain.Faulty(in.check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.check()...); err != nil {
 		return "", err
 	}
 	if len(nonce) < leastNonce {
@@ -214,7 +214,7 @@ func (s *Service) addWords(r *record, text string) error {
 	case r.Additions >= maxAdded:
 		return errTooManyChanges
 	case f != nil:
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	}
 	r.addText(DatedText{At: s.cfg.Now(), Text: text})
 	r.Additions++
@@ -252,7 +252,7 @@ func (s *Service) Book(ctx context.Context, code string, a Appointment) error {
 		case a == st.Appointment && a.Day != "":
 			return nil
 		case !slices.Contains(st.Free, a):
-			return domain.Faulty(domain.FieldError{Field: "appointment", Words: "is not free; choose another time"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "appointment", Words: "is not free; choose another time"})
 		}
 		return r.hold(a)
 	})

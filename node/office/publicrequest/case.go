@@ -44,7 +44,7 @@ func (s *Service) OpenCase(
 		f.Within("consent", in.Consent.check())
 	}
 	seen, err := s.Get(ctx, by, id)
-	if err := cmp.Or(err, domain.Faulty(f...)); err != nil {
+	if err := cmp.Or(err, domain.JoinFieldErrors(f...)); err != nil {
 		return none, err
 	}
 	link := func(tx domain.Tx, opened []caseload.Registered) error {
@@ -194,7 +194,7 @@ func (s *Service) addConsent(r *record, by domain.Actor, in NewsConsent) error {
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(s.cfg.Authorizer.Check(r.tx, by, domain.WriteCase, &c), domain.Faulty(in.check()...)); err != nil {
+	if err := cmp.Or(s.cfg.Authorizer.Check(r.tx, by, domain.WriteCase, &c), domain.JoinFieldErrors(in.check()...)); err != nil {
 		return err
 	}
 	return s.cfg.Cases.AddConsentIn(r.tx, by, c.ID, s.outsider(r).Consent(in.GivenBy, cmp.Or(in.How, "spoken")))
@@ -217,7 +217,7 @@ func (s *Service) GiveCode(ctx context.Context, by domain.Actor, id domain.CaseI
 	f.Need("holder", in.Holder, MaxLine)
 	return s.issue(ctx, by, Submission{Asker: in.Holder}, func(tx *domain.GuardedTx, r *record) error {
 		r.Case, r.Counted = id, true
-		if err := cmp.Or(access.NotSuspended(r.tx), domain.Faulty(f...)); err != nil {
+		if err := cmp.Or(access.NotSuspended(r.tx), domain.JoinFieldErrors(f...)); err != nil {
 			return err
 		}
 		if _, err := tx.Case(domain.WriteCase, id); err != nil {

@@ -20,7 +20,7 @@ var (
 	codeLetters = base32.NewEncoding("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
 	lookAlikes  = strings.NewReplacer("O", "0", "I", "1", "L", "1", "U", "V", " ", "", "-", "", ".", "")
 
-	errWrongCode = domain.Faulty(domain.FieldError{Field: "code", Words: "is not known here; check each letter, or call the balai"})
+	errWrongCode = domain.JoinFieldErrors(domain.FieldError{Field: "code", Words: "is not known here; check each letter, or call the balai"})
 )
 
 func digest(parts ...string) []byte {

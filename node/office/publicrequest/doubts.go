@@ -49,5 +49,5 @@ func (d Doubted) Unwrap() error {
 	for _, w := range d.Doubts {
 		faults = append(faults, domain.FieldError{Field: w.Field, Words: w.Words})
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }

@@ -88,7 +88,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (out Publi
 			}
 			out.Items = append(out.Items, one)
 		}
-		return cmp.Or(err, domain.Faulty(f...), bad)
+		return cmp.Or(err, domain.JoinFieldErrors(f...), bad)
 	})
 	return stored.ZeroOnError(out, err)
 }

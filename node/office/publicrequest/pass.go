@@ -122,7 +122,7 @@ func (s *Service) Pass(ctx context.Context, by domain.Actor, id ID, version uint
 				return err
 			}
 		}
-		if err := domain.Faulty(f...); err != nil {
+		if err := domain.JoinFieldErrors(f...); err != nil {
 			return err
 		}
 		return s.sendAndWait(r)
@@ -246,7 +246,7 @@ func (s *Service) receivePassed(tx domain.Tx, from domain.BalaiCode, in passed) 
 	f.NeedID("ref", string(in.Ref))
 	f.ID("first", string(in.First))
 	in.Bidang.Check(&f)
-	if err := domain.Faulty(f...); err != nil || in.Said.Complaint {
+	if err := domain.JoinFieldErrors(f...); err != nil || in.Said.Complaint {
 		return cmp.Or(err, errNotMovable)
 	}
 	if in.Again && (err == nil && r.Recalled || errors.Is(err, domain.NotFound) && in.Withdrawn) {

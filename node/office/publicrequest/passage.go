@@ -61,7 +61,7 @@ func (s *Service) AcceptRisk(ctx context.Context, by domain.Actor, words string)
 		case s.cfg.Way == nil || s.cfg.Way.Risk() == "":
 			return domain.Conflict.Because("the settings name no relay for the public port")
 		case !slices.ContainsFunc([]string{RiskWords.ID, RiskWords.EN}, func(w string) bool { return strings.EqualFold(w, words) }):
-			return domain.Faulty(domain.FieldError{Field: "words", Words: "must be the words: I accept the risk"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "words", Words: "must be the words: I accept the risk"})
 		default:
 			risk = s.cfg.Way.Risk()
 		}

@@ -63,7 +63,7 @@ func (s *Service) AskFor(ctx context.Context, c Counter, number string, in Submi
 	if f.Need("number", strings.TrimSpace(number), MaxLine); !slices.ContainsFunc(f, func(x domain.FieldError) bool { return x.Field == "asker" }) {
 		f.Text("asker", in.Asker, MaxCounterAsker)
 	}
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return false, err
 	}
 	mark := shortPrint(number, fmt.Sprint(in.Complaint), in.Topic, in.Need, in.Age, in.Name, in.Place, in.Relation, in.Asker, in.Reach)

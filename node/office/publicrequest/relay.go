@@ -103,7 +103,7 @@ func newsDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) erro
 
 func (s *Service) receiveNews(tx domain.Tx, from domain.BalaiCode, in relayed) error {
 	r, err := load(tx, in.Ref)
-	if err := cmp.Or(err, domain.Faulty(in.check()...)); err != nil || cmp.Or(r.To, r.TakenFrom) != from {
+	if err := cmp.Or(err, domain.JoinFieldErrors(in.check()...)); err != nil || cmp.Or(r.To, r.TakenFrom) != from {
 		return cmp.Or(err, errNoRequest)
 	}
 	if r.Erased && r.To == "" { // news must not bring back what was erased

@@ -20,7 +20,7 @@ const pageSize = 25
 // Complain enters a complaint. Whoever may register people may enter one; reading the register
 // needs the right to read reports.
 func (svc *Service) Complain(ctx context.Context, by domain.Actor, in NewComplaint) (c Complaint, err error) {
-	if err := domain.Faulty(in.Check(svc.now())...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check(svc.now())...); err != nil {
 		return c, err
 	}
 	err = svc.cfg.Write(ctx, by, domain.Register, "complaint", func(tx *domain.GuardedTx) error {
@@ -64,7 +64,7 @@ func (svc *Service) Complaint(ctx context.Context, by domain.Actor, id string) (
 //
 // The error is Conflict with both versions if the edit was stale.
 func (svc *Service) AnswerComplaint(ctx context.Context, by domain.Actor, id string, version uint64, words string) (c Complaint, err error) {
-	if err := domain.Faulty(checkAnswer(words)...); err != nil {
+	if err := domain.JoinFieldErrors(checkAnswer(words)...); err != nil {
 		return c, err
 	}
 	err = svc.cfg.Write(ctx, by, domain.WriteReport, "complaint "+id, func(tx *domain.GuardedTx) error {

@@ -10,7 +10,7 @@ import (
 
 // EnterStaff adds a member of staff inside the transaction of an import. The caller has checked the right to do so.
 func EnterStaff(tx domain.Tx, in NewStaff, now time.Time) (id string, err error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return "", err
 	}
 	if id, err = nextID(tx, table.Staff, "P"); err != nil {

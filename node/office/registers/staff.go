@@ -64,7 +64,7 @@ func (svc *Service) OneOfStaff(ctx context.Context, by domain.Actor, id string) 
 
 // AddStaff enters somebody who works at the balai.
 func (svc *Service) AddStaff(ctx context.Context, by domain.Actor, in NewStaff) (s Staff, err error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return s, err
 	}
 	err = svc.cfg.Write(ctx, by, domain.WriteReport, "staff", func(tx *domain.GuardedTx) error {
@@ -83,7 +83,7 @@ func (svc *Service) AddStaff(ctx context.Context, by domain.Actor, in NewStaff) 
 //
 // The error is Conflict with both versions if the edit was stale.
 func (svc *Service) ChangeStaff(ctx context.Context, by domain.Actor, id string, version uint64, in NewStaff) (s Staff, err error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return s, err
 	}
 	err = svc.cfg.Write(ctx, by, domain.WriteReport, "staff", func(tx *domain.GuardedTx) error {

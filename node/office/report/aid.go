@@ -75,7 +75,7 @@ type AidQuery struct {
 
 // AidChanges says how the aid of a period was changed. The error is Invalid or Forbidden.
 func (svc *Service) AidChanges(ctx context.Context, by domain.Actor, month Period, q AidQuery) (out AidAudit, err error) {
-	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(month.CheckPeriod()...); err != nil {
 		return out, err
 	}
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, "aid changes "+string(month), func(r *domain.GuardedTx) error {

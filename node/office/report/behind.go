@@ -20,7 +20,7 @@ const pageSize = 25
 // The error is NotFound if there is no list behind it, Invalid or Forbidden.
 func (svc *Service) Behind(ctx context.Context, by domain.Actor, month Month, code, cursor string) (Behind, error) {
 	out := Behind{Code: code}
-	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(month.CheckPeriod()...); err != nil {
 		return out, err
 	}
 	// The line does not name the figure, which would tell the readers of the trail why its cases were counted.

@@ -50,7 +50,7 @@ func CauseName(cause string, l domain.Language) string { return causeNames[cause
 // Changes returns the cases because of which today's count of a period differs from its last signed revision.
 // They are shown as in Behind. The error is Invalid or Forbidden.
 func (svc *Service) Changes(ctx context.Context, by domain.Actor, period Period, cursor string) (out ChangedCases, err error) {
-	if err := domain.Faulty(period.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(period.CheckPeriod()...); err != nil {
 		return out, err
 	}
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, "changes "+string(period), func(tx *domain.GuardedTx) error {

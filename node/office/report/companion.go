@@ -58,7 +58,7 @@ func checkCompanion(month Month, user domain.UserID) error {
 	if !domain.IsID(string(user)) {
 		faults = append(faults, domain.FieldError{Field: "user", Words: "is not an id"})
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // workOf counts what one account did.
@@ -138,7 +138,7 @@ func obstacles(tx domain.Tx, month Month, user domain.UserID) (string, error) {
 // nobody else writes there.
 func (svc *Service) Tell(ctx context.Context, by domain.Actor, month Month, words string) error {
 	e := Entries{Month: month, Values: map[string]string{"obstacles": words}, By: by.User, At: svc.now()}
-	if err := cmp.Or(domain.Faulty(month.Check()...), domain.Faulty(e.Check()...)); err != nil {
+	if err := cmp.Or(domain.JoinFieldErrors(month.Check()...), domain.JoinFieldErrors(e.Check()...)); err != nil {
 		return err
 	}
 	return svc.cfg.Write(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx *domain.GuardedTx) error {

@@ -22,7 +22,7 @@ type Comparison struct {
 // Compare returns what Get returns for a month and for the months before it.
 // The error is Invalid or Forbidden.
 func (svc *Service) Compare(ctx context.Context, by domain.Actor, month Month) (c Comparison, err error) {
-	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(month.CheckPeriod()...); err != nil {
 		return c, err
 	}
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, string(month), func(tx *domain.GuardedTx) error {

@@ -20,7 +20,7 @@ func entriesOf(tx domain.Tx, month Month) (Entries, error) {
 
 // Entries returns what was entered by hand for a month.
 func (svc *Service) Entries(ctx context.Context, by domain.Actor, month Month) (e Entries, err error) {
-	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(month.CheckPeriod()...); err != nil {
 		return e, err
 	}
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, "entries "+string(month), func(tx *domain.GuardedTx) (err error) {
@@ -46,7 +46,7 @@ func (svc *Service) Enter(ctx context.Context, by domain.Actor, version uint64, 
 			})
 		}
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return Entries{}, err
 	}
 	var e Entries

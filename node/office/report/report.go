@@ -235,7 +235,7 @@ func (svc *Service) Get(ctx context.Context, by domain.Actor, month Month, outsi
 }
 
 func (svc *Service) get(ctx context.Context, by domain.Actor, month Period, outside bool, what string) (r Report, err error) {
-	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(month.CheckPeriod()...); err != nil {
 		return r, err
 	}
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, what, func(tx *domain.GuardedTx) error {
@@ -272,7 +272,7 @@ func (svc *Service) Months(ctx context.Context, by domain.Actor, last Month) ([]
 	if last == "" {
 		last = MonthOf(svc.cfg.Now())
 	}
-	if err := domain.Faulty(last.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(last.Check()...); err != nil {
 		return nil, err
 	}
 	var out []MonthLine

@@ -97,14 +97,14 @@ func (svc *Service) SignCorrection(ctx context.Context, by domain.Actor, period 
 		}
 		var faults domain.Checker
 		faults.Need("reason", reason, domain.MaxValue)
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	})
 }
 
 // AsSigned returns one revision exactly as it was signed, with the warnings of that moment.
 // The error is Invalid, Forbidden or NotFound.
 func (svc *Service) AsSigned(ctx context.Context, by domain.Actor, period Period, revision int) (r Report, err error) {
-	if err := domain.Faulty(period.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(period.CheckPeriod()...); err != nil {
 		return r, err
 	}
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, string(period), func(tx *domain.GuardedTx) error {

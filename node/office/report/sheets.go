@@ -29,7 +29,7 @@ func (svc *Service) Download(ctx context.Context, by domain.Actor, month Month, 
 	l domain.Language) (paging.File, error) {
 	media, ok := formats[format]
 	if !ok {
-		return paging.File{}, domain.Faulty(domain.FieldError{Field: "format", Words: "must be csv or xlsx"})
+		return paging.File{}, domain.JoinFieldErrors(domain.FieldError{Field: "format", Words: "must be csv or xlsx"})
 	}
 	r, err := svc.get(ctx, by, month, outside, "export "+string(month)+" "+format)
 	if err != nil {
@@ -171,7 +171,7 @@ func (svc *Service) People(ctx context.Context, by domain.Actor, month Month, co
 	if !ok {
 		faults = append(faults, domain.FieldError{Field: "format", Words: "must be csv or xlsx"})
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return paging.File{}, err
 	}
 	h := headings[l.Base()]

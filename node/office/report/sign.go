@@ -72,7 +72,7 @@ func (svc *Service) sign(
 }
 
 func (svc *Service) countForSigning(ctx context.Context, by domain.Actor, period Period, what string) (now sum, err error) {
-	if err := domain.Faulty(period.CheckPeriod()...); err != nil {
+	if err := domain.JoinFieldErrors(period.CheckPeriod()...); err != nil {
 		return now, err
 	}
 	err = svc.cfg.Peek(ctx, by, domain.SignReport, what, func(tx *domain.GuardedTx) (err error) {

@@ -55,7 +55,7 @@ type candidate struct {
 func (x *Index) TaskItems(ctx context.Context, by domain.Actor, q TaskQuery) (page TaskItems, err error) {
 	limit := cmp.Or(q.Limit, usualPage)
 	if limit < 1 || limit > usualPage {
-		return page, domain.Faulty(domain.FieldError{Field: "limit", Words: "must be 1 to 200"})
+		return page, domain.JoinFieldErrors(domain.FieldError{Field: "limit", Words: "must be 1 to 200"})
 	}
 	if err := x.Refresh(ctx); err != nil {
 		return page, err

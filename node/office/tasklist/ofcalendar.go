@@ -63,7 +63,7 @@ func (x *Index) Booked(ctx context.Context, by domain.Actor, days []domain.Day) 
 				list = append(list, care.Booking{Kind: bookedCourse, Day: day, Name: c.Name, Path: "/kursus/" + string(c.ID)})
 			}
 		}
-		return cmp.Or(domain.Faulty(f...), err1, err2, err3)
+		return cmp.Or(domain.JoinFieldErrors(f...), err1, err2, err3)
 	})
 	if err != nil {
 		return nil, err

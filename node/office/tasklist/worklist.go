@@ -114,7 +114,7 @@ func (x *Index) Worklist(ctx context.Context, by domain.Actor, q WorklistQuery) 
 	}
 	chosen := slices.Index(list.Filters, FilterCount{Name: cmp.Or(q.Filter, "all")})
 	if chosen < 0 {
-		return Worklist{}, domain.Faulty(domain.FieldError{Field: "filter", Words: "is not one that a page before gave"})
+		return Worklist{}, domain.JoinFieldErrors(domain.FieldError{Field: "filter", Words: "is not one that a page before gave"})
 	}
 	after, err := paging.KeyIn(q.Cursor)
 	if err != nil {

@@ -63,7 +63,7 @@ func (a AlertAddress) normalized() (AlertAddress, error) {
 	} else if a.Phone != "" {
 		faults = append(faults, domain.FieldError{Field: "phone", Words: "must be an Indonesian number that begins with 0 or +62"})
 	}
-	return a, domain.Faulty(faults...)
+	return a, domain.JoinFieldErrors(faults...)
 }
 
 // Alerts returns how by is told that something urgent waits.

@@ -130,7 +130,7 @@ func (in NewAssignments) check(tx domain.Tx, by domain.Actor, place Workplace, n
 	}
 	if len(in.Staff) == 0 || len(in.Staff) > maxAssignees {
 		faults.Addf("staff", "choose 1 to %d colleagues", maxAssignees)
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	}
 	accounts, err := StaffOf(tx)
 	for i, one := range in.Staff {
@@ -146,7 +146,7 @@ func (in NewAssignments) check(tx domain.Tx, by domain.Actor, place Workplace, n
 			faults.Addf("staff", "holds yourself; ask the kepala balai to assign you")
 		}
 	}
-	return cmp.Or(err, domain.Faulty(faults...))
+	return cmp.Or(err, domain.JoinFieldErrors(faults...))
 }
 
 // save removes the colleague's earlier assignment, so that a restore cannot undo an earlier end date. Expired rows go too.

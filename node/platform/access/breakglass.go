@@ -102,7 +102,7 @@ func glassOpen(tx domain.Tx, user domain.UserID, id domain.CaseID, at time.Time)
 // The error is Invalid with the faulty fields, Conflict
 // if by may read the case anyway, NotFound or Forbidden.
 func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.CaseID, in NewGlass) (Glass, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return Glass{}, err
 	}
 	now := a.clock().UTC()
@@ -154,7 +154,7 @@ func (a *Accounts) Emergencies(ctx context.Context, by domain.Actor) ([]Glass, e
 // JudgeEmergency records whether an emergency access was justified. Nobody judges their own. A
 // second verdict is a Conflict; the other errors are Invalid, NotFound and Forbidden.
 func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domain.CaseID, glass string, v GlassReview) (g Glass, err error) {
-	if err := domain.Faulty(v.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(v.Check()...); err != nil {
 		return g, err
 	}
 	err = a.guard.WriteCase(ctx, by, domain.Review, "emergency", id, func(tx *domain.GuardedTx, c domain.Case) error {

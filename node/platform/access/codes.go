@@ -52,7 +52,7 @@ func (a *Accounts) ConfirmSecondFactor(ctx context.Context, by domain.Actor, cod
 		}
 		step, ok := codeStep(row.Pending, code, a.clock())
 		if row.Pending == "" || !ok {
-			return domain.Faulty(domain.FieldError{Field: "first", Words: "is not the present code of the app"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "first", Words: "is not the present code of the app"})
 		}
 		row.Secret, row.Pending, row.Step, row.SecondFactor = row.Pending, "", step, true
 		recovery = row.newRecovery()

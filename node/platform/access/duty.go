@@ -54,7 +54,7 @@ func (a *Accounts) Duty(_ context.Context, by domain.Actor) (d Duty, err error) 
 // Invalid with the field "users", or Forbidden.
 func (a *Accounts) SetDuty(ctx context.Context, by domain.Actor, d Duty) (Duty, error) {
 	fault := func(words string) error {
-		return domain.Faulty(domain.FieldError{Field: "users", Words: words})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "users", Words: words})
 	}
 	if len(d.Users) > maxDuty {
 		return d, fault("are more than 50")

@@ -52,7 +52,7 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 	if password == "" {
 		faults = append(faults, passwordFieldErrors("password", password, login)...)
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return domain.User{}, err
 	}
 	if err := a.countTry(counter{key: firstCodeID}); err != nil {

@@ -64,7 +64,7 @@ func (in GrantRenewal) check(now time.Time) error {
 	} else if !in.Until.IsZero() {
 		faults.Addf("until", "must be empty for grants that are to end")
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // RenewGrants renews all the grants or none, and returns them. It shortens none, so a second call changes nothing.
@@ -119,7 +119,7 @@ func grantsToRenew(tx domain.Tx, ids []string) (chosen []Grant, _ error) {
 		return nil, err
 	}
 	latest := LatestGrants(all)
-	refused := domain.Faulty(
+	refused := domain.JoinFieldErrors(
 		domain.FieldError{Field: "grants", Words: "holds a grant that can no longer be renewed; nothing was saved"},
 	)
 	for _, id := range ids {

@@ -104,7 +104,7 @@ func grantRow(g Grant) string { return string(g.User) + " " + g.ID }
 func (a *Accounts) Grant(ctx context.Context, by domain.Actor, in NewGrant) (Grant, error) {
 	now := a.clock().UTC()
 	g := Grant{ID: newID(), User: in.User, Group: in.Group, From: now, Until: in.Until.UTC(), Why: in.Why, By: by.User}
-	err := domain.Faulty(in.Check(now, maxGrantDays)...)
+	err := domain.JoinFieldErrors(in.Check(now, maxGrantDays)...)
 	if err != nil {
 		return Grant{}, err
 	}
@@ -114,7 +114,7 @@ func (a *Accounts) Grant(ctx context.Context, by domain.Actor, in NewGrant) (Gra
 			return err
 		}
 		if slices.Contains(row.Roles, domain.AdminIT) {
-			return domain.Faulty(domain.FieldError{Field: "user", Words: "an IT admin never sees a case"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "user", Words: "an IT admin never sees a case"})
 		}
 		r.Line.Why = "account " + string(g.User)
 		return putRow(r, table.Grants, grantRow(g), g)

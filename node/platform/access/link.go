@@ -335,7 +335,7 @@ func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in LinkClai
 	if in.Password != "" || l.Password == "" {
 		faults = append(faults, passwordFieldErrors("password", in.Password, l.Login)...)
 	}
-	if err := domain.Faulty(faults...); err != nil || in.Password == "" {
+	if err := domain.JoinFieldErrors(faults...); err != nil || in.Password == "" {
 		return err
 	}
 	l.Password, err = a.passwords.hash(ctx, in.Password)
@@ -351,7 +351,7 @@ func (a *Accounts) finishLink(tx domain.Tx, l link, in LinkClaim) (by domain.Act
 	}
 	if l.User == "" {
 		if _, taken, err := byLogin(tx, l.Login); err != nil || taken { // by an admin whom a review shut out
-			return by, out, cmp.Or(err, domain.Faulty(domain.FieldError{Field: "login", Words: "this login is taken"}))
+			return by, out, cmp.Or(err, domain.JoinFieldErrors(domain.FieldError{Field: "login", Words: "this login is taken"}))
 		}
 		row.User = domain.User{
 			ID:      domain.UserID(newID()),
@@ -366,7 +366,7 @@ func (a *Accounts) finishLink(tx domain.Tx, l link, in LinkClaim) (by domain.Act
 		return by, out, err
 	}
 	if who != "" && subtle.ConstantTimeCompare([]byte(foldCode(s.Code)), []byte(foldCode(in.Second))) != 1 {
-		return by, out, domain.Faulty(domain.FieldError{
+		return by, out, domain.JoinFieldErrors(domain.FieldError{
 			Field: "second",
 			Words: "is not the code that whoever confirmed this account has for you",
 		})
@@ -416,13 +416,13 @@ func (a *Accounts) enrolBy(tx domain.Tx, row *account, secret, first string) (re
 	if strings.TrimSpace(first) == "" {
 		must, err := a.mustEnrol(tx, *row)
 		if err == nil && must {
-			err = domain.Faulty(domain.FieldError{Field: "first", Words: "is needed: your role must have a second factor"})
+			err = domain.JoinFieldErrors(domain.FieldError{Field: "first", Words: "is needed: your role must have a second factor"})
 		}
 		return nil, err
 	}
 	step, ok := codeStep(secret, first, a.clock())
 	if !ok {
-		return nil, domain.Faulty(domain.FieldError{Field: "first", Words: "is not the present code of the app"})
+		return nil, domain.JoinFieldErrors(domain.FieldError{Field: "first", Words: "is not the present code of the app"})
 	}
 	row.Secret, row.Step, row.SecondFactor = secret, step, true
 	return row.newRecovery(), nil

@@ -48,12 +48,12 @@ func (a *Accounts) openAdminRequest(tx domain.Tx, login, name string) (TwoPerson
 	switch {
 	case !exists:
 		in := NewUser{Login: login, Name: name, Roles: []domain.Role{domain.AdminIT}}
-		if err := domain.Faulty(newUserFieldErrors(in)...); err != nil {
+		if err := domain.JoinFieldErrors(newUserFieldErrors(in)...); err != nil {
 			return TwoPersonRequest{}, err
 		}
 		ask = askToCreate(SecondAdmin, in)
 	case row.Disabled || !slices.Contains(row.Roles, domain.AdminIT):
-		return TwoPersonRequest{}, domain.Faulty(domain.FieldError{
+		return TwoPersonRequest{}, domain.JoinFieldErrors(domain.FieldError{
 			Field: "login",
 			Words: "is taken by an account that is disabled or no IT admin; choose a new one",
 		})

@@ -17,7 +17,7 @@ func checkOutgoing(tx domain.Tx, patch UserPatch, next domain.User) error {
 		return nil
 	}
 	if !next.Outgoing {
-		return domain.Faulty(domain.FieldError{Field: "outgoing", Words: "is only for the active account of a head"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "outgoing", Words: "is only for the active account of a head"})
 	}
 	spare, err := hasOtherAdmin(tx, next.ID)
 	if err == nil && !spare {

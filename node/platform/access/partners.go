@@ -40,7 +40,7 @@ func (a *Accounts) ForPartners() (*PartnerAccounts, error) {
 func (p *PartnerAccounts) Add(tx domain.Tx, in NewUser) (domain.User, error) {
 	in.Login, in.Password = staffing.FoldLogin(in.Login), ""
 	faults := slices.DeleteFunc(newUserFieldErrors(in), func(f domain.FieldError) bool { return f.Field == "roles" })
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return domain.User{}, err
 	}
 	row, err := p.accounts.newAccount(context.Background(), in)

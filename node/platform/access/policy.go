@@ -62,7 +62,7 @@ func (a *Accounts) FactorPolicy(_ context.Context, by domain.Actor) (p FactorPol
 func (a *Accounts) SetFactorPolicy(ctx context.Context, by domain.Actor, p FactorPolicy) error {
 	for i, r := range p.Roles {
 		if !knownRole(r) || slices.Contains(p.Roles[:i], r) {
-			return domain.Faulty(domain.FieldError{
+			return domain.JoinFieldErrors(domain.FieldError{
 				Field: "roles",
 				Words: "holds a role that does not exist, or one twice; there are: " + domain.JoinCodes(staffing.Roles),
 			})

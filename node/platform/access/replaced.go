@@ -65,7 +65,7 @@ func (a *Accounts) LeftBehind(ctx context.Context, by domain.Actor, since domain
 		var faults domain.Checker
 		faults.Day("since", since)
 		replacement, err := replacementOf(r)
-		if err := cmp.Or(domain.Faulty(faults...), err); err != nil || replacement == nil {
+		if err := cmp.Or(domain.JoinFieldErrors(faults...), err); err != nil || replacement == nil {
 			return err
 		}
 		out.Replaced, out.At, out.Since = true, replacement.At, since

@@ -266,7 +266,7 @@ func (a *Accounts) endEntrances(tx domain.Tx, by domain.Actor, s suspension, in 
 		}
 	}
 	if len(named) > 0 {
-		return domain.Faulty(domain.FieldError{Field: "end", Words: "names your own account, or something that has ended already; look at the list again"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "end", Words: "names your own account, or something that has ended already; look at the list again"})
 	}
 	return nil
 }

@@ -324,7 +324,7 @@ func (s *Sessions) Display(_ context.Context, by domain.Actor) (d domain.Display
 // sees. The error is Invalid with the parts at fault, NotFound if there is no
 // such account.
 func (s *Sessions) KeepDisplay(ctx context.Context, by domain.Actor, d domain.Display) error {
-	if err := domain.Faulty(d.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(d.Check()...); err != nil {
 		return err
 	}
 	return s.a.guard.UpdateOwn(ctx, by, func(tx domain.Tx) error {

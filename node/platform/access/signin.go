@@ -253,7 +253,7 @@ func (a *Accounts) reprove(ctx context.Context, by domain.Actor, row account, pa
 	if err := a.guard.RecordDenial(ctx, by.Did("set password", "")); err != nil {
 		return err
 	}
-	return domain.Faulty(domain.FieldError{Field: "old", Words: "is not the present password"})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "old", Words: "is not the present password"})
 }
 
 // The keys of the throttle. A login may be a person's name: what is kept in

@@ -181,7 +181,7 @@ func OpenCode(tx domain.Tx, k feature.TableHooks, hash string) (id string, err e
 func admitCode(tx domain.Tx, made time.Time) error {
 	s, on, err := suspensionOf(tx)
 	if on && !made.After(s.Since) {
-		return domain.Faulty(domain.FieldError{
+		return domain.JoinFieldErrors(domain.FieldError{
 			Field: "code",
 			Words: "is right, but waits while the balai checks its system; keep it and try again tomorrow, or call the balai",
 		})

@@ -89,7 +89,7 @@ func (a *Accounts) Team(ctx context.Context, by domain.Actor, id domain.CaseID) 
 // fields, NotFound or Forbidden.
 func (a *Accounts) AddMember(ctx context.Context, by domain.Actor, id domain.CaseID, in NewTeamMember) (TeamMember, error) {
 	now := a.clock().UTC()
-	if err := domain.Faulty(in.Check(now)...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check(now)...); err != nil {
 		return TeamMember{}, err
 	}
 	m := TeamMember{User: in.User, As: in.As, Since: now, Until: in.Until.UTC(), By: by.User}
@@ -99,11 +99,11 @@ func (a *Accounts) AddMember(ctx context.Context, by domain.Actor, id domain.Cas
 			return err
 		}
 		if row.Disabled || slices.Contains(row.Roles, domain.AdminIT) {
-			return domain.Faulty(domain.FieldError{Field: "user", Words: "cannot help with a case"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "user", Words: "cannot help with a case"})
 		}
 		m.Narrow = !slices.ContainsFunc(row.Roles, readsCases)
 		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) && !slices.Contains(row.Roles, domain.Role(m.As)) {
-			return domain.Faulty(domain.FieldError{Field: "as", Words: "is not the profession of this account"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "as", Words: "is not the profession of this account"})
 		}
 		if err := keepPastMember(tx, m.User, id, now); err != nil {
 			return err

@@ -24,11 +24,11 @@ func JoinAsGuest(tx domain.Tx, id domain.CaseID, u domain.User, by domain.UserID
 	}
 	as := ProfessionOf(u.Roles)
 	if as == "" || u.Disabled || slices.Contains(u.Roles, domain.AdminIT) {
-		return "", domain.Faulty(domain.FieldError{Field: "to", Words: "is not a colleague of another profession who works here"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is not a colleague of another profession who works here"})
 	}
 	if found && m.Holds(now) {
 		if as = domain.Role(m.As); !slices.Contains(u.Roles, as) || !onlyAssists(as) {
-			return "", domain.Faulty(domain.FieldError{Field: "to", Words: "is in the team as something else; ask the supervisor"})
+			return "", domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is in the team as something else; ask the supervisor"})
 		}
 		return as, nil
 	}

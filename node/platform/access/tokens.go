@@ -57,7 +57,7 @@ const prefix = "srs_"
 // that act for a kepala balai. It and all others need by to have proved just
 // now who they are. The error is Invalid with the faulty fields, or Forbidden.
 func (a *Accounts) CreateToken(ctx context.Context, by domain.Actor, in NewToken) (bearer string, t Token, err error) {
-	if err := domain.Faulty(newTokenFieldErrors(in)...); err != nil {
+	if err := domain.JoinFieldErrors(newTokenFieldErrors(in)...); err != nil {
 		return "", Token{}, err
 	}
 	if slices.Contains(in.Scopes, ScopeMetrics) && !mayReadMetrics(by) {

@@ -32,7 +32,7 @@ func newUserFieldErrors(n NewUser) []domain.FieldError {
 // login is taken, or Forbidden.
 func (a *Accounts) Create(ctx context.Context, by domain.Actor, in NewUser) (domain.User, error) {
 	in.Login = staffing.FoldLogin(in.Login)
-	if err := domain.Faulty(newUserFieldErrors(in)...); err != nil {
+	if err := domain.JoinFieldErrors(newUserFieldErrors(in)...); err != nil {
 		return domain.User{}, err
 	}
 	if err := a.ask(ctx, by, a.right(domain.ManageUsers), SecondAccount); err != nil { // before the hash, which costs much
@@ -46,7 +46,7 @@ func (a *Accounts) Create(ctx context.Context, by domain.Actor, in NewUser) (dom
 		if len(gainedRoles(nil, in.Roles)) > 0 {
 			headed, err := anyHead(tx)
 			if err == nil && headed && in.Password != "" {
-				err = domain.Faulty(domain.FieldError{
+				err = domain.JoinFieldErrors(domain.FieldError{
 					Field: "password",
 					Words: "is for its owner to choose; leave it out, and give them a link",
 				})
@@ -171,7 +171,7 @@ func (a *Accounts) Change(ctx context.Context, by domain.Actor, id domain.UserID
 			out = row.User
 			return a.repeatedChange(tx, by, version, row.User, next)
 		}
-		if err := domain.Faulty(newUserFieldErrors(asNew(next))...); err != nil {
+		if err := domain.JoinFieldErrors(newUserFieldErrors(asNew(next))...); err != nil {
 			return err
 		}
 		if err := checkOutgoing(tx, c, next); err != nil {
@@ -307,7 +307,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 	if err != nil {
 		return err
 	}
-	if err := domain.Faulty(passwordFieldErrors("password", password, row.Login)...); err != nil {
+	if err := domain.JoinFieldErrors(passwordFieldErrors("password", password, row.Login)...); err != nil {
 		return err
 	}
 	if own {
@@ -316,7 +316,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 		}
 		mustDiffer := a.passwordDays > 0 || by.Session != "" && a.mustChoosePassword(row)
 		if mustDiffer && password == old {
-			return domain.Faulty(domain.FieldError{Field: "password", Words: "is the present one; choose another"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "password", Words: "is the present one; choose another"})
 		}
 	}
 	hash, err := a.passwords.hash(ctx, password)

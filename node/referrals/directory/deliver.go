@@ -166,7 +166,7 @@ func (d *Directory) receive(tx domain.Tx, from domain.BalaiCode, m message) erro
 }
 
 func (d *Directory) hearAnswer(tx domain.Tx, from domain.BalaiCode, m message) error {
-	if err := domain.Faulty(m.Answer.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(m.Answer.Check()...); err != nil {
 		return err
 	}
 	return d.updateAsked(tx, m.ID, from, func(a *Asked, row *openInquiry) {
@@ -182,7 +182,7 @@ func (d *Directory) hearAnswer(tx domain.Tx, from domain.BalaiCode, m message) e
 }
 
 func (d *Directory) hearQuestion(tx domain.Tx, from domain.BalaiCode, m message) error {
-	if err := domain.Faulty(m.Question.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(m.Question.Check()...); err != nil {
 		return err
 	}
 	theirs, err := heardInquiries(tx)

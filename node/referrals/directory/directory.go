@@ -207,12 +207,12 @@ func (d *Directory) SetProfile(ctx context.Context, by domain.Actor, version uin
 	if len(p.Areas) > maxAreas { // before each name is looked up
 		var f domain.Checker
 		f.Addf("areas", "has %d rows; at most %d are possible", len(p.Areas), maxAreas)
-		return Profile{}, domain.Faulty(f...)
+		return Profile{}, domain.JoinFieldErrors(f...)
 	}
 	for i, a := range p.Areas {
 		p.Areas[i] = domain.RegionCode(a)
 	}
-	if err := domain.Faulty(p.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(p.Check()...); err != nil {
 		return Profile{}, err
 	}
 	readAwaited := d.awaitedBeforeUpdate()
@@ -234,7 +234,7 @@ func (d *Directory) SetProfile(ctx context.Context, by domain.Actor, version uin
 			p.PlacesAt = d.now()
 		}
 		if p.Zone != "" && p.Zone != now.Zone {
-			return domain.Faulty(
+			return domain.JoinFieldErrors(
 				domain.FieldError{Field: "zone", Words: "is not changed with the profile; use serasi directory set --zone"},
 			)
 		}

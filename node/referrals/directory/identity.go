@@ -79,7 +79,7 @@ func (p Profile) WithIdentity(id BalaiIdentity) (Profile, error) {
 		f = p.Check()
 	}
 	if len(f) > 0 {
-		return p, domain.Faulty(f...)
+		return p, domain.JoinFieldErrors(f...)
 	}
 	return p.withZone(id.Zone)
 }
@@ -134,7 +134,7 @@ func (p Profile) checkNotTaken(before Profile, others []Nameplate) error {
 			f.Addf("name", "another member, %s, says that it is this balai; choose another, or ask that member to correct it", other.Code)
 		}
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // storedProfile returns the own profile without what the registers add.

@@ -43,7 +43,7 @@ func (d *Directory) AskAround(ctx context.Context, by domain.Actor, id domain.Ca
 			faults = append(faults, domain.FieldError{Field: "to", Words: "has no node; ask it by phone"})
 		}
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return q, err
 	}
 	err = d.cfg.WriteCase(ctx, by, domain.PrepareOffer, "question without a name", id, func(tx *domain.GuardedTx, c domain.Case) error {
@@ -149,7 +149,7 @@ func heardInquiries(tx domain.Tx) ([]HeardInquiry, error) {
 // AnswerInquiry answers a question of another balai. A later answer takes the
 // place of the one before.
 func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id string, a PlaceAnswer) (q HeardInquiry, err error) {
-	if err := domain.Faulty(a.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(a.Check()...); err != nil {
 		return q, err
 	}
 	err = d.cfg.Write(ctx, by, domain.PrepareAnswer, "question without a name", func(tx *domain.GuardedTx) error {

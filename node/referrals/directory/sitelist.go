@@ -54,7 +54,7 @@ func (d *Directory) Sites(ctx context.Context, by domain.Actor, show string) (Si
 	var f domain.Checker
 	f.OneOf("show", list.Show, SiteFilters...)
 	p, err := d.Profile(ctx, by)
-	if err := cmp.Or(domain.Faulty(f...), err); err != nil {
+	if err := cmp.Or(domain.JoinFieldErrors(f...), err); err != nil {
 		return list, err
 	}
 	soon := d.cfg.Today().Plus(SiteNoticeDays)

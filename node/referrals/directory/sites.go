@@ -93,7 +93,7 @@ func (r SiteReport) check(today domain.Day) error {
 	if len(missing) > 0 {
 		f.Addf("findings", "lacks these items: %s", domain.JoinCodes(missing))
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // CheckSite keeps the yearly check of a site, for the public and for other balai.

@@ -35,7 +35,7 @@ func (p Profile) withZone(zone string) (Profile, error) {
 		return p, nil
 	}
 	if !timezone.IsKnown(zone) {
-		return p, domain.Faulty(domain.FieldError{Field: "zone", Words: "must be WIB, WITA or WIT"})
+		return p, domain.JoinFieldErrors(domain.FieldError{Field: "zone", Words: "must be WIB, WITA or WIT"})
 	}
 	p.Zone, p.OverruledZone = zone, ""
 	p.OverruledZone = p.ExpectedZone()

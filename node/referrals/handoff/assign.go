@@ -22,12 +22,12 @@ func (svc *Service) Assign(ctx context.Context, by domain.Actor, ids []domain.Ha
 	if to != "" && !domain.IsID(string(to)) {
 		f = append(f, domain.FieldError{Field: "to", Words: "is not an id"})
 	}
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return err
 	}
 	return svc.cfg.WriteVia(ctx, by, domain.PrepareAnswer, "assign handoff", func(r *domain.GuardedTx) error {
 		if _, faults, err := domain.MayWork(r, "to", to, false); err != nil || len(faults) > 0 {
-			return errors.Join(domain.Faulty(faults...), err)
+			return errors.Join(domain.JoinFieldErrors(faults...), err)
 		}
 		for _, id := range ids {
 			if err := svc.permissions.EndLine(r); err != nil {

@@ -97,7 +97,7 @@ func WriteRecord(b caseload.Bundle) ([]byte, error) {
 // ReadPacket reads a packet and the contents in it.
 func ReadPacket(text []byte) (b caseload.Bundle, contents map[domain.DocumentID][]byte, err error) {
 	contents = map[domain.DocumentID][]byte{}
-	docs := func() ([]domain.Document, error) { return b.Documents, domain.Faulty(b.Check()...) }
+	docs := func() ([]domain.Document, error) { return b.Documents, domain.JoinFieldErrors(b.Check()...) }
 	err = packet.Read(bytes.NewReader(text), packet.CaseLine, &b, docs, func(d domain.Document, r io.Reader) error {
 		content, err := io.ReadAll(r)
 		contents[d.ID] = content

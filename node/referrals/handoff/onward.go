@@ -19,7 +19,7 @@ import (
 func (svc *Service) Onward(
 	ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.NewOnward,
 ) (o referral.NewOffer, err error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return o, err
 	}
 	err = svc.cfg.Peek(ctx, by, domain.PrepareOffer, "onward", func(r *domain.GuardedTx) error {

@@ -32,7 +32,7 @@ func shareAgreements(tx domain.Tx, p Partner, former []Memo) error {
 			other, err := Load(tx, code)
 			if code == p.Code || errors.Is(err, domain.NotFound) {
 				field := domain.IndexedFieldName("agreements", i) + ".partners"
-				return domain.Faulty(domain.FieldError{Field: field, Words: "is not the code of a partner"})
+				return domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "is not the code of a partner"})
 			}
 			other.Shared = slices.DeleteFunc(other.Shared, func(m SharedMemo) bool { return m.KeptWith == p.Code })
 			for _, m := range p.Agreements {
@@ -103,7 +103,7 @@ func (r *Register) AddScan(ctx context.Context, by domain.Actor, code domain.Bal
 	if r.cfg.Blobs == nil || medium.Type != "application/pdf" && !strings.HasPrefix(medium.Type, "image/") {
 		f.Addf("file", "must be a PDF or a picture")
 	}
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return s, err
 	}
 	if photo.IsPicture(medium.Type) {
@@ -112,7 +112,7 @@ func (r *Register) AddScan(ctx context.Context, by domain.Actor, code domain.Bal
 			return s, err
 		}
 		if len(picture) > domain.MaxDocument {
-			return s, domain.Faulty(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
+			return s, domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
 		}
 		body.Reset(bytes.NewReader(photo.WithoutPosition(picture)))
 	}
@@ -128,7 +128,7 @@ func (r *Register) AddScan(ctx context.Context, by domain.Actor, code domain.Bal
 		if p.Scans = append(p.Scans, s); len(p.Scans) > domain.MaxCodes {
 			f.Addf("file", "has %d entries; at most %d are possible", len(p.Scans), domain.MaxCodes)
 		}
-		if err := cmp.Or(err, domain.Faulty(f...)); err != nil {
+		if err := cmp.Or(err, domain.JoinFieldErrors(f...)); err != nil {
 			return err
 		}
 		return putPartner(tx, p)

@@ -10,7 +10,7 @@ import (
 
 // Enter adds a partner inside a transaction and returns its code. The caller has checked the right to do so.
 func Enter(tx domain.Tx, p Partner, now time.Time) (code string, err error) {
-	if err := domain.Faulty(p.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(p.Check()...); err != nil {
 		return "", err
 	}
 	added, err := addPartner(tx, p.Details, now)

@@ -78,7 +78,7 @@ func (r *Register) Send(
 func (r *Register) checked(in referral.NewPartnerReferral) (referral.NewPartnerReferral, error) {
 	in.Basis = cmp.Or(in.Basis, domain.ByConsent)
 	in.AnswerBy = cmp.Or(in.AnswerBy, r.cfg.Today().Plus(answerDays))
-	return in, domain.Faulty(in.Check()...)
+	return in, domain.JoinFieldErrors(in.Check()...)
 }
 
 func (r *Register) send(
@@ -217,7 +217,7 @@ func (r *Register) Outsides(
 	ctx context.Context, by domain.Actor, q referral.PartnerReferralQuery,
 ) (page domain.Page[referral.PartnerReferral], err error) {
 	if !slices.Contains([]string{"", "open", "overdue", referral.OutsideSent, referral.OutsideAnswered, referral.OutsideClosed, referral.OutsideRecalled}, q.State) {
-		return page, domain.Faulty(domain.FieldError{
+		return page, domain.JoinFieldErrors(domain.FieldError{
 			Field: "state",
 			Words: "must be open, overdue, sent, answered, closed or recalled",
 		})
@@ -279,7 +279,7 @@ func matchesState(state string, o referral.PartnerReferral) bool {
 
 // Answer enters what a partner answered by letter or by phone.
 func (r *Register) Answer(ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.Reply) (referral.PartnerReferral, error) {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return referral.PartnerReferral{}, err
 	}
 	return r.changeOutside(ctx, by, id, "answer of a partner", func(_ domain.Tx, o *referral.PartnerReferral) error {
@@ -311,7 +311,7 @@ func (r *Register) Close(ctx context.Context, by domain.Actor, id domain.Handoff
 
 // Recall takes a letter back: its code is void from then on.
 func (r *Register) Recall(ctx context.Context, by domain.Actor, id domain.HandoffID, why string) (referral.PartnerReferral, error) {
-	if err := domain.Faulty(referral.Aside{Text: why}.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(referral.Aside{Text: why}.Check()...); err != nil {
 		return referral.PartnerReferral{}, err
 	}
 	by.TakesBack = true

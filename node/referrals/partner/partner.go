@@ -152,7 +152,7 @@ func ConsentAt(self domain.BalaiCode, c domain.Consent) domain.Consent {
 // NotFound, or Invalid if it takes nobody any more.
 func ForReferral(tx domain.Tx, code domain.BalaiCode) (p Partner, err error) {
 	if p, err = Load(tx, code); err == nil && p.Ended {
-		return p, domain.Faulty(domain.FieldError{Field: "partner", Words: "takes nobody any more"})
+		return p, domain.JoinFieldErrors(domain.FieldError{Field: "partner", Words: "takes nobody any more"})
 	}
 	return p, err
 }

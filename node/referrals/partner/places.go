@@ -51,7 +51,7 @@ func (r *Register) SetPlaces(ctx context.Context, by domain.Actor, code domain.B
 // FilePlaces is SetPlaces for a caller that has checked the right and writes the audit line.
 func (r *Register) FilePlaces(tx domain.Tx, code domain.BalaiCode, in FreePlaces) error {
 	p, err := Load(tx, code)
-	if err := cmp.Or(err, domain.Faulty(in.check()...)); err != nil {
+	if err := cmp.Or(err, domain.JoinFieldErrors(in.check()...)); err != nil {
 		return err
 	}
 	if p.Kind != "lks" {

@@ -16,7 +16,7 @@ import (
 // wrongCode is the answer to every code that opens nothing, whatever the cause,
 // so that guesses learn nothing.
 func wrongCode() error {
-	return domain.Faulty(domain.FieldError{
+	return domain.JoinFieldErrors(domain.FieldError{
 		Field: "code",
 		Words: "opens no letter that waits for an answer; check it against the letter, or call the balai",
 	})
@@ -46,7 +46,7 @@ func (r *Register) Note(_ context.Context, source, code string) (n referral.Part
 
 // ReplyTo files what the partner answers with its code.
 func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral.Reply) error {
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return err
 	}
 	line := domain.Actor{Via: "partner"}.Did("partner answers", "answer of a partner")
@@ -66,7 +66,7 @@ func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral
 // FileReply stores the partner's own answer to o. The caller has made sure who answers, and writes the audit line.
 func (r *Register) FileReply(tx domain.Tx, o referral.PartnerReferral, in referral.Reply) error {
 	in.By, in.At = "", r.now()
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return err
 	}
 	if err := r.setReply(&o, in); err != nil {

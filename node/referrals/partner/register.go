@@ -33,7 +33,7 @@ func (r *Register) now() time.Time { return r.cfg.Clock().UTC().Round(0) }
 // Add registers a partner and gives it a code.
 func (r *Register) Add(ctx context.Context, by domain.Actor, in Details) (p Partner, err error) {
 	in = in.withRegionCodes()
-	if err := domain.Faulty(in.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return Partner{}, err
 	}
 	err = r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.GuardedTx) error {
@@ -64,7 +64,7 @@ func addPartner(tx domain.Tx, in Details, now time.Time) (Partner, error) {
 // is Conflict with both versions if the edit was stale.
 func (r *Register) Change(ctx context.Context, by domain.Actor, code domain.BalaiCode, version uint64, in Details) (Partner, error) {
 	p := Partner{Details: in.withRegionCodes()}
-	if err := domain.Faulty(p.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(p.Check()...); err != nil {
 		return Partner{}, err
 	}
 	err := r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.GuardedTx) error {
@@ -102,7 +102,7 @@ func (r *Register) Partner(_ context.Context, by domain.Actor, code domain.Balai
 // text, in the order of their names.
 func (r *Register) Partners(_ context.Context, by domain.Actor, text string) (list []Partner, err error) {
 	if faults := (Details{Name: text + "x", Kind: "lainnya"}).Check(); len(faults) > 0 {
-		return nil, domain.Faulty(domain.FieldError{Field: "q", Words: faults[0].Words})
+		return nil, domain.JoinFieldErrors(domain.FieldError{Field: "q", Words: faults[0].Words})
 	}
 	text = strings.ToLower(strings.TrimSpace(text))
 	err = r.cfg.ViewImpersonal(func(tx domain.Tx) error {

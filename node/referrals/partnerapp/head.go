@@ -150,7 +150,7 @@ func (s *Service) SetTerms(ctx context.Context, by domain.Actor, code domain.Bal
 		row.Purpose = strings.TrimSpace(in.Purpose)
 		row.Scopes = slices.DeleteFunc(slices.Clone(Scopes), func(s Scope) bool { return !slices.Contains(in.Scopes, s) })
 		_, err := partner.Keep(tx, code)
-		return cmp.Or(domain.Faulty(AppTerms{row.Purpose, in.Scopes}.check()...), err)
+		return cmp.Or(domain.JoinFieldErrors(AppTerms{row.Purpose, in.Scopes}.check()...), err)
 	})
 }
 
@@ -169,7 +169,7 @@ func (in NewAppToken) check(self domain.BalaiCode) error {
 	if at := domain.BalaiCode(balai); in.Through != "" && (!domain.IsBalai(at) || at == self || !partner.IsPartner(domain.BalaiCode(code))) {
 		f.Addf("through", "must be the code of another balai and that of the counter there, as SRK/M00004")
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // AddToken switches a program on, or replaces its token. The newest token before goes on for OverlapDays, and all
@@ -208,7 +208,7 @@ func (s *Service) mayAdd(tx domain.Tx, row appRow, t tokenRow) error {
 	case p.Ended:
 		return domain.Conflict.Because("the balai works with this partner no more")
 	case ref != "" && ref != row.ref(t):
-		return domain.Faulty(domain.FieldError{Field: "through", Words: "is admitted as another partner; switch that one off first"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "through", Words: "is admitted as another partner; switch that one off first"})
 	}
 	return nil
 }

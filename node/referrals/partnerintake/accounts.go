@@ -56,7 +56,7 @@ func accountOf(u domain.User) PartnerAccount {
 func (r Role) check() error {
 	var f domain.Checker
 	f.OneOf("role", string(r), domain.StringsOf(Roles...)...)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Accounts returns the accounts of a partner, by name.

@@ -202,7 +202,7 @@ func (s *PartnerService) draft(
 			rec.Edits++
 		}
 		rec.file.ReferralText, rec.Discreet = in, in.isDiscreet()
-		if err := domain.Faulty(in.check(s.cfg.Today())...); err != nil {
+		if err := domain.JoinFieldErrors(in.check(s.cfg.Today())...); err != nil {
 			return err
 		}
 		return then(tx, rec)
@@ -283,7 +283,7 @@ func (s *PartnerService) Return(ctx context.Context, a Agent, id ID, seen int, w
 		var f domain.Checker
 		f.Need("why", why, domain.MaxValue)
 		s.step(a, rec, Draft, why)
-		return domain.Faulty(f...)
+		return domain.JoinFieldErrors(f...)
 	})
 }
 
@@ -370,7 +370,7 @@ func (s *PartnerService) Visit(ctx context.Context, a Agent, id ID, v care.Visit
 		rec.doubt(s.now(), v.Condition, v.Problems, v.Next)
 		// The record has no field for an author from outside, and older nodes must be able to read it.
 		v.Condition += fmt.Sprintf("\n(%s, %s)", a.Name, a.Partner.Name)
-		if err := domain.Faulty(f...); err != nil {
+		if err := domain.JoinFieldErrors(f...); err != nil {
 			return err
 		}
 		return s.cfg.Cases.AddOutsideVisit(domain.UnguardedTx(tx), rec.Case, v)

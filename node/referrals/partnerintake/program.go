@@ -80,7 +80,7 @@ func (in Delivery) Check(today domain.Day) error {
 	}
 	f.Text("by", in.By, domain.MaxValue)
 	f.Prose("note", in.Note, MaxText, false)
-	return domain.Faulty(append(f, checkDocuments(in.Documents, nil)...)...)
+	return domain.JoinFieldErrors(append(f, checkDocuments(in.Documents, nil)...)...)
 }
 
 // errRepeated undoes a transaction that has nothing new to write.

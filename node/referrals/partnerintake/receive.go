@@ -108,7 +108,7 @@ func (m Message) check(today domain.Day) error {
 	f.Text("by", m.Later.By, domain.MaxValue)
 	saysMore := len(m.Later.Documents)+len(m.Groups) > 0 || m.Urgency != "" || m.Cancel
 	f.Prose("text", m.Later.Text, MaxText, !saysMore)
-	return domain.Faulty(append(f, checkUrgencyAndConfidentiality(cmp.Or(m.Urgency, domain.NotUrgent), m.Groups)...)...)
+	return domain.JoinFieldErrors(append(f, checkUrgencyAndConfidentiality(cmp.Or(m.Urgency, domain.NotUrgent), m.Groups)...)...)
 }
 
 // newID keeps equal numbers of different systems apart.

@@ -133,7 +133,7 @@ func (m PartnerMessage) check() error {
 	var f domain.Checker
 	f.Prose("message", m.Text, MaxText, true)
 	f.Day("due", m.Due)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // A ReferralAnswer is what the balai answered.

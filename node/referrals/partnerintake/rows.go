@@ -132,7 +132,7 @@ func (c *core) send(tx domain.Tx, rec *record, at time.Time) error {
 	}
 	rec.State, rec.Sent, rec.Due, rec.ByAge = Sent, at, at.Add(term), rec.Discreet
 	rec.doubt(c.now(), rec.file.Need)
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return err
 	}
 	return care.CountInMonth(tx, c.cfg.Today(), 1, rec.file.Bidang.AskedFigure())
@@ -241,7 +241,7 @@ func (q Query) page(all []InboundReferral, filters []string) (InboundReferrals, 
 	}
 	page, err := paging.Cut(out.Items, InboundReferral.sortKey, q.Cursor, q.Limit)
 	out.Items, out.Next, out.Total = page.Items, page.Next, page.Total
-	return stored.ZeroOnError(out, cmp.Or(domain.Faulty(f...), err))
+	return stored.ZeroOnError(out, cmp.Or(domain.JoinFieldErrors(f...), err))
 }
 
 // sortKey puts what is due first, and then the newest.

@@ -161,7 +161,7 @@ func (svc *StaffService) Enter(ctx context.Context, by domain.Actor, in PaperRef
 		if rec.sender.Code == "" {
 			f.Addf("partner", "is not the code of a partner")
 		}
-		if err := domain.Faulty(f...); err != nil {
+		if err := domain.JoinFieldErrors(f...); err != nil {
 			return err
 		}
 		if err != nil {
@@ -235,7 +235,7 @@ func (svc *StaffService) Decide(ctx context.Context, by domain.Actor, id ID, in 
 	consent.check(&f)
 	f.Prose("text", in.Text, MaxText, !in.Accept)
 	f.ID("known", string(in.Known))
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return InboundReferral{}, err
 	}
 	out, err := svc.change(ctx, by, id, "answer to a partner", func(tx *domain.GuardedTx, rec *record) error {
@@ -362,12 +362,12 @@ func (c ReferralConsent) check(f *domain.Checker) {
 func (svc *StaffService) Consent(ctx context.Context, by domain.Actor, id ID, in ReferralConsent) (InboundReferral, error) {
 	var f domain.Checker
 	in.check(&f)
-	if err := domain.Faulty(f...); err != nil {
+	if err := domain.JoinFieldErrors(f...); err != nil {
 		return InboundReferral{}, err
 	}
 	return svc.change(ctx, by, id, "consents", func(tx *domain.GuardedTx, rec *record) error {
 		if in.Agrees == "" && rec.State == Accepted {
-			return domain.Faulty(domain.FieldError{Field: "agrees", Words: "is missing"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "agrees", Words: "is missing"})
 		}
 		if rec.Answered.IsZero() {
 			return domain.Conflict.Because("this referral has no answer yet")

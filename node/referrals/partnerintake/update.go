@@ -84,7 +84,7 @@ func (s *PartnerService) storeNewDocuments(ctx context.Context, a Agent, id ID, 
 		if len(m.Subject) > 0 { // such a message may restate the whole referral
 			list = slices.DeleteFunc(slices.Clone(list), func(n NewDocument) bool { return n.isAmong(kept) })
 		}
-		return domain.Faulty(checkDocuments(list, kept)...)
+		return domain.JoinFieldErrors(checkDocuments(list, kept)...)
 	})
 	if err != nil {
 		return nil, err

@@ -26,7 +26,7 @@ func (in ProposalAnswer) check() error {
 	f.OneOf("answer", in.Answer, Granted, Refused, Withdrawn)
 	f.Day("day", in.Day)
 	f.Text("remark", in.Remark, MaxRemark)
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Answer writes an answer into the case of each person, or takes them off a draft. A draft without
@@ -81,7 +81,7 @@ func (s *Service) answerOne(tx *domain.GuardedTx, by domain.Actor, b *Batch, m m
 	case state != Sent:
 		return domain.Conflict.Because("%s does not wait for an answer to this proposal", m.c.Number)
 	case in.Day < m.Sent:
-		return domain.Faulty(domain.FieldError{Field: "day", Words: "is before the day of the letter"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "day", Words: "is before the day of the letter"})
 	case withdraws:
 		m.State, outcome.Source = Withdrawn, "Usulan ditarik"
 	case in.Answer == Granted:

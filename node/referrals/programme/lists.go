@@ -31,7 +31,7 @@ func checkOwnLists(l letter.OwnLists) error {
 	for field, n := range map[string]int{"programmes": len(l.Programmes), "laws": len(l.Laws)} {
 		if n > maxOwn {
 			f.Addf(field, "has %d entries; at most %d are possible", n, maxOwn)
-			return domain.Faulty(f...)
+			return domain.JoinFieldErrors(f...)
 		}
 	}
 	taken := append(caseload.BuiltInProgrammes(), "lainnya")
@@ -50,7 +50,7 @@ func checkOwnLists(l letter.OwnLists) error {
 		f.Within(domain.IndexedFieldName("laws", i), law.Check())
 		once(domain.IndexedFieldName("laws", i)+".code", law.Code)
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // Lists returns what the balai added. It names nobody, so all staff may read it.

@@ -43,7 +43,7 @@ func (in NewProposal) check(own []string) error {
 	if in.Basis != domain.ByConsent || in.BasisWhy != "" {
 		f.Need("basisWhy", in.BasisWhy, domain.MaxValue)
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func checkCases(f *domain.Checker, ids []domain.CaseID) {
@@ -120,7 +120,7 @@ func (s *Service) nominateAll(tx *domain.GuardedTx, by domain.Actor, in NewPropo
 			used = append(used, b)
 		}
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return used, err
 	}
 	return used, putSharedDrafts(tx, in, batches)
@@ -216,7 +216,7 @@ func (s *Service) Sign(ctx context.Context, by domain.Actor, id string, version 
 		}
 		b.State, b.Due = Sent, cmp.Or(in.Due, s.cfg.Today().Plus(AnswerDays))
 		if !b.Due.Valid() || b.Due < s.cfg.Today() || b.Due > s.cfg.Today().Plus(366) {
-			return domain.Faulty(domain.FieldError{Field: "due", Words: "must be a day within the next year"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "due", Words: "must be a day within the next year"})
 		}
 		if err := s.send(tx, by, b); err != nil {
 			return err

@@ -51,7 +51,7 @@ func checkResults(number string, list []Result, today domain.Day) error {
 			f.Addf(at+".day", "is in the future")
 		}
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 // officeAuthorizer opens to an office the cases that may still be named to it, and only to file its answer.
@@ -110,7 +110,7 @@ func sentTo(tx domain.Tx, office domain.BalaiCode, number string) (Batch, error)
 		}
 	}
 	return Batch{}, cmp.Or(err,
-		domain.Faulty(domain.FieldError{Field: "letter", Words: "is not the number of a proposal that this balai has sent you"}))
+		domain.JoinFieldErrors(domain.FieldError{Field: "letter", Words: "is not the number of a proposal that this balai has sent you"}))
 }
 
 func (s *Service) fileResult(tx *domain.GuardedTx, b Batch, m member, r Result) error {

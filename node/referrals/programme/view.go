@@ -174,7 +174,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (ProposalL
 	rank := map[string]int64{Overdue: -2, Draft: -1, Done: 1}
 	key := func(p Proposal) paging.Key { return paging.By.Least(rank[p.State]).Newest(p.At).Text(p.ID) }
 	page, bad := paging.Cut(out.Items, key, q.Cursor, q.Limit)
-	if err := cmp.Or(err, domain.Faulty(f...), bad); err != nil {
+	if err := cmp.Or(err, domain.JoinFieldErrors(f...), bad); err != nil {
 		return ProposalList{}, err
 	}
 	out.Items, out.Next, out.Total = page.Items, page.Next, page.Total

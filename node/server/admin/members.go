@@ -139,7 +139,7 @@ func (s *Service) SignVerdict(
 	if err := json.Unmarshal([]byte(signatureJSON), &sig); err != nil {
 		faults = append(faults, domain.FieldError{Field: "signature", Words: "is not a signature"})
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return membership.Decision{}, err
 	}
 	if err := checkVerdict(m); err != nil {

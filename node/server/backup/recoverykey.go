@@ -91,7 +91,7 @@ func (s *Service) ProveRecoveryKey(
 		return key, err
 	}
 	if recipient == "" || subtle.ConstantTimeCompare(answer, proof.Answer) != 1 {
-		return key, domain.Faulty(domain.FieldError{Field: "answer", Words: "this is not the recovery key in force"})
+		return key, domain.JoinFieldErrors(domain.FieldError{Field: "answer", Words: "this is not the recovery key in force"})
 	}
 	if err := s.escrowRootKey(); err != nil { // people will rely on this sheet alone from now on
 		return key, err

@@ -213,7 +213,7 @@ func (s *Service) Backup(ctx context.Context, by domain.Actor, recipient string,
 	}
 	recipient = strings.TrimSpace(cmp.Or(recipient, kept))
 	if recipient == "" {
-		return domain.Faulty(domain.FieldError{
+		return domain.JoinFieldErrors(domain.FieldError{
 			Field: "recipient",
 			Words: "is needed the first time: the public half of a recovery key",
 		})

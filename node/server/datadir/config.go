@@ -171,7 +171,7 @@ func (c Config) Check() error {
 	}
 	faults = append(faults, c.staffProxyFaults()...)
 	faults = append(faults, c.publicFaults()...)
-	return domain.Faulty(append(faults, c.Alerts.FieldErrors()...)...)
+	return domain.JoinFieldErrors(append(faults, c.Alerts.FieldErrors()...)...)
 }
 
 // IsRehearsal reports whether the node is for practice: only then may its root key lie in a plain file.
@@ -245,7 +245,7 @@ func ClockOffset(c Config) time.Duration {
 // Zone returns the time zone of a balai by its Indonesian name.
 func Zone(name string) (*time.Location, error) {
 	if !timezone.IsKnown(name) {
-		return nil, domain.Faulty(domain.FieldError{Field: "zone", Words: "must be WIB, WITA or WIT"})
+		return nil, domain.JoinFieldErrors(domain.FieldError{Field: "zone", Words: "must be WIB, WITA or WIT"})
 	}
 	return timezone.Named(name), nil
 }

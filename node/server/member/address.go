@@ -28,7 +28,7 @@ func (m *Member) Relocate(ctx context.Context, by domain.Actor, address string) 
 		return out, err
 	}
 	if err := link.CheckAddr(address); err != nil {
-		return out, domain.Faulty(domain.FieldError{
+		return out, domain.JoinFieldErrors(domain.FieldError{
 			Field: "address",
 			Words: "is not host:port that other balai can dial",
 		})
@@ -80,7 +80,7 @@ func (rt *FederationRuntime) checkAddress(ctx context.Context, address string) e
 		return nil
 	case len(t.Lost) > 0:
 		slices.Sort(t.Lost)
-		return domain.Faulty(domain.FieldError{
+		return domain.JoinFieldErrors(domain.FieldError{
 			Field: "address",
 			Words: fmt.Sprintf("does not lead here: %s dialled it and did not find this node; the old address stays", strings.Join(t.Lost, ", ")),
 		})

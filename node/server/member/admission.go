@@ -27,7 +27,7 @@ func (m *Member) Invite(
 		return membership.Invitation{}, err
 	}
 	if !ledger.NodeID(code).Valid() {
-		return membership.Invitation{}, domain.Faulty(domain.FieldError{
+		return membership.Invitation{}, domain.JoinFieldErrors(domain.FieldError{
 			Field: "code",
 			Words: "must be 3 to 8 capital letters and digits, a letter first",
 		})
@@ -118,7 +118,7 @@ func foundingVersion(v ledger.View) uint16 {
 func ParseInvitation(text string) (rpc.Invitation, error) {
 	inv, err := rpc.ParseInvitation(text)
 	if err != nil {
-		return inv, domain.Faulty(domain.FieldError{
+		return inv, domain.JoinFieldErrors(domain.FieldError{
 			Field: "invitation",
 			Words: "is not an invitation, or not a whole one",
 		})

@@ -68,7 +68,7 @@ func (f *Founding) Check() error {
 	for _, o := range f.Officers {
 		blame(len(o) != ed25519.PublicKeySize, "officer", "is not the public key of an officer")
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // SetupResult describes the node that a command has made.

@@ -120,7 +120,7 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 		return out, err
 	}
 	if ledger.NodeID(code) != m.id.Code {
-		return out, domain.Faulty(domain.FieldError{Field: "code", Words: "is not that of this node"})
+		return out, domain.JoinFieldErrors(domain.FieldError{Field: "code", Words: "is not that of this node"})
 	}
 	c, err := m.connected()
 	if err == nil {

@@ -90,7 +90,7 @@ func (m *Member) Sign(
 	return m.carryOut(ctx, x)
 }
 
-var errNoOfficer = domain.Faulty(domain.FieldError{
+var errNoOfficer = domain.JoinFieldErrors(domain.FieldError{
 	Field: "signature",
 	Words: "is not that of an officer of this federation on this motion",
 })
@@ -98,11 +98,11 @@ var errNoOfficer = domain.Faulty(domain.FieldError{
 // approvalOf reads a signature as REST carries it.
 func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
 	if err := a.Officer.UnmarshalText([]byte(s.Officer)); err != nil {
-		return a, domain.Faulty(domain.FieldError{Field: "officer", Words: "is not the id of an officer's key"})
+		return a, domain.JoinFieldErrors(domain.FieldError{Field: "officer", Words: "is not the id of an officer's key"})
 	}
 	sig, err := hex.DecodeString(s.Signature)
 	if err != nil || len(sig) != ed25519.SignatureSize {
-		return a, domain.Faulty(domain.FieldError{Field: "signature", Words: "is not a signature"})
+		return a, domain.JoinFieldErrors(domain.FieldError{Field: "signature", Words: "is not a signature"})
 	}
 	copy(a.Sig[:], sig)
 	return a, nil
@@ -165,7 +165,7 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 	}
 	act, known := ledger.ParseAct(matter.Act)
 	if !known {
-		return motion{}, domain.Faulty(domain.FieldError{
+		return motion{}, domain.JoinFieldErrors(domain.FieldError{
 			Field: "act",
 			Words: "must be one of: " + strings.Join(officerActs, ", "),
 		})
@@ -241,7 +241,7 @@ func (x *motion) withTerms(
 	v ledger.View, state ledger.FederationState, act ledger.Act, heard map[ledger.NodeID]bool, now ledger.Time,
 ) (s ledger.Subject, err error) {
 	if x.matter.Terms == nil {
-		return s, domain.Faulty(domain.FieldError{Field: "terms", Words: "are missing"})
+		return s, domain.JoinFieldErrors(domain.FieldError{Field: "terms", Words: "are missing"})
 	}
 	t := *x.matter.Terms
 	if act == ledger.Council {
@@ -291,7 +291,7 @@ func seatable(v ledger.View, voters []domain.BalaiCode, heard map[ledger.NodeID]
 	for _, code := range voters {
 		m, known := v.Member(ledger.NodeID(code))
 		if !known || m.Standing != ledger.Active {
-			return domain.Faulty(domain.FieldError{Field: "voters", Words: "names a balai that is no active member"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "voters", Words: "names a balai that is no active member"})
 		}
 		if heard[m.Code] {
 			there++
@@ -312,7 +312,7 @@ func succeedable(v ledger.View, code, heir ledger.NodeID) error {
 		return domain.Conflict.Because("this balai is the only voter: the ledger would end with it")
 	}
 	if m, known := v.Member(heir); !known || m.Standing != ledger.Active {
-		return domain.Faulty(domain.FieldError{Field: "successor", Words: "is no active member"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "successor", Words: "is no active member"})
 	}
 	return nil
 }
@@ -339,7 +339,7 @@ func reassignable(v ledger.View, state ledger.FederationState, s ledger.Subject,
 		case h.Kind != ledger.Referral || h.Stage != ledger.Accepted && h.Stage != ledger.InService && h.Stage != ledger.OnHold:
 			return domain.Conflict.Because("only a service referral that was accepted and has no outcome ends this way")
 		case to != h.From:
-			return domain.Faulty(domain.FieldError{Field: "to", Words: "must be the sender: the case never left it"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "must be the sender: the case never left it"})
 		}
 		gone = h.To
 	} else {
@@ -348,12 +348,12 @@ func reassignable(v ledger.View, state ledger.FederationState, s ledger.Subject,
 			return domain.NotFound.Because("the ledger does not know this case")
 		}
 		if c.Owner == to {
-			return domain.Faulty(domain.FieldError{Field: "to", Words: "has the case already"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "has the case already"})
 		}
 		gone = c.Owner
 	}
 	if m, known := v.Member(to); !known || m.Standing != ledger.Active {
-		return domain.Faulty(domain.FieldError{Field: "to", Words: "is no active member"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is no active member"})
 	}
 	if now < v.Heard(gone).Add(ledger.Lease) {
 		return domain.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", gone,

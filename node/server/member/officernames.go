@@ -36,7 +36,7 @@ func (m *Member) NameOfficers(ctx context.Context, by domain.Actor, signed []str
 	}
 	for _, line := range signed {
 		if len(officer.FindNames(line)) == 0 {
-			return domain.Faulty(domain.FieldError{Field: "names", Words: "has a name that is not signed by its key"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: "names", Words: "has a name that is not signed by its key"})
 		}
 	}
 	council, err := m.Council()

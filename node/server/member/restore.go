@@ -216,7 +216,7 @@ func askWithNewKeys(
 }
 
 func notInvited(code ledger.NodeID) error {
-	return domain.Faulty(domain.FieldError{Field: "invitation", Words: fmt.Sprintf("is not for %s in its federation", code)})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "invitation", Words: fmt.Sprintf("is not for %s in its federation", code)})
 }
 
 // ReviewLinks are the links of a folder that was just restored, at the address that its pages will have.

@@ -32,7 +32,7 @@ func (m *Member) Rotate(ctx context.Context, by domain.Actor, use string) (out m
 		return out, err
 	}
 	if use != "sign" && use != "tls" && use != "seal" {
-		return out, domain.Faulty(domain.FieldError{Field: "use", Words: "must be sign, tls or seal"})
+		return out, domain.JoinFieldErrors(domain.FieldError{Field: "use", Words: "must be sign, tls or seal"})
 	}
 	if err := m.record(ctx, by, "rotate "+use); err != nil {
 		return out, err

@@ -45,7 +45,7 @@ func (rt *FederationRuntime) checkPrograms(ctx context.Context, terms membership
 			if isCatchingUp {
 				return nil, membership.ErrCatchingUp
 			}
-			return nil, domain.Faulty(domain.FieldError{Field: "without", Words: "names a balai that is no other member"})
+			return nil, domain.JoinFieldErrors(domain.FieldError{Field: "without", Words: "names a balai that is no other member"})
 		}
 	}
 	var running, absent []string

@@ -89,7 +89,7 @@ func (m *Member) ConfirmTime(ctx context.Context, by domain.Actor, now time.Time
 		return membership.LedgerTime{}, err
 	}
 	if domain.Left(c.clock(), now).Abs() > clockSlack {
-		return membership.LedgerTime{}, domain.Faulty(domain.FieldError{Field: "now", Words: "is not what the clock of this node shows"})
+		return membership.LedgerTime{}, domain.JoinFieldErrors(domain.FieldError{Field: "now", Words: "is not what the clock of this node shows"})
 	}
 	if c.ledger.Status().Leap > 0 {
 		if err := m.record(ctx, by, "confirm time"); err != nil {

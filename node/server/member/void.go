@@ -18,7 +18,7 @@ func fillVoid(t *membership.MotionTerms, v ledger.View, code domain.BalaiCode) e
 	}
 	named, found := v.Event(t.Event)
 	if !found {
-		return domain.Faulty(domain.FieldError{Field: "event", Words: "is not the number of an event in the ledger"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "event", Words: "is not the number of an event in the ledger"})
 	}
 	terms := ledger.VoidBody{From: named.N, Since: named.Time}
 	if !slices.ContainsFunc(v.Keys(ledger.NodeID(code)).Periods, terms.Covers) {

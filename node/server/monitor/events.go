@@ -68,7 +68,7 @@ func (m *Monitor) HealthEvents(ctx context.Context, by domain.Actor, q health.Ev
 	q.Until = cmp.Or(q.Until, m.Folder.Clock()).UTC()
 	q.From = cmp.Or(q.From, q.Until.AddDate(0, 0, -7)).UTC().Truncate(time.Second)
 	if q.From.After(q.Until) || q.From.Year() < 2000 {
-		return none, domain.Faulty(domain.FieldError{Field: "from", Words: "must be after the year 1999, and before the end"})
+		return none, domain.JoinFieldErrors(domain.FieldError{Field: "from", Words: "must be after the year 1999, and before the end"})
 	}
 	m.mu.Lock()
 	events, members := m.watcher.Select(q), m.watcher.Watch()

@@ -79,7 +79,7 @@ func (m *Monitor) changePlan(
 	ctx context.Context, by domain.Actor, why string, faults []domain.FieldError, change func(*health.ServerPlan),
 ) (health.ServerPlan, error) {
 	err := m.Folder.Guard().Write(ctx, by, domain.ManageNode, "", func(r *domain.GuardedTx) error {
-		if err := cmp.Or(r.May(domain.ManageNode, nil), domain.Faulty(faults...)); err != nil {
+		if err := cmp.Or(r.May(domain.ManageNode, nil), domain.JoinFieldErrors(faults...)); err != nil {
 			return err
 		}
 		if m.Member.IsReplaced() {

@@ -110,7 +110,7 @@ func (m *Monitor) SetWatching(ctx context.Context, by domain.Actor, w access.Wat
 			return access.Watching{}, membership.ErrCatchingUp
 		}
 		return access.Watching{},
-			domain.Faulty(domain.FieldError{Field: "balai", Words: "names a balai that is no member of this federation"})
+			domain.JoinFieldErrors(domain.FieldError{Field: "balai", Words: "names a balai that is no member of this federation"})
 	}
 	return w, m.Accounts.SetWatching(ctx, by, w)
 }

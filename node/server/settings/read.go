@@ -67,7 +67,7 @@ func Read(src Sources) (Reading, error) {
 			r.set(k, v, "--"+k.Name, "--"+k.Name)
 		}
 	}
-	return r.Reading, domain.Faulty(r.fieldErrors...)
+	return r.Reading, domain.JoinFieldErrors(r.fieldErrors...)
 }
 
 // Locate returns err with the place of each setting it blames in front of the
@@ -89,7 +89,7 @@ func (r Reading) Locate(err error) error {
 			faults[i].Field = place + ": " + f.Field
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // JoinFaults is one error with the faults of all errs, the first of each field, or nil if
@@ -107,7 +107,7 @@ func JoinFaults(errs ...error) error {
 			}
 		}
 	}
-	return domain.Faulty(all...)
+	return domain.JoinFieldErrors(all...)
 }
 
 // Changed names the keys whose values differ between r and next: those that a

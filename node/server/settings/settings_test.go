@@ -107,7 +107,7 @@ func TestFaultsAreLocated(t *testing.T) {
 	}
 	all := domain.FieldErrors(
 		r.Locate(
-			domain.Faulty(domain.FieldError{Field: "listen"}, domain.FieldError{Field: "people"}, domain.FieldError{Field: "key"},
+			domain.JoinFieldErrors(domain.FieldError{Field: "listen"}, domain.FieldError{Field: "people"}, domain.FieldError{Field: "key"},
 				domain.FieldError{Field: "dir"}),
 		),
 	)

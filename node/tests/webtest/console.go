@@ -71,7 +71,7 @@ func (c *FakeConsole) SignVerdict(
 		return membership.Decision{}, stepUpError{}
 	}
 	if typed != string(m.Code) || signature == "" {
-		return membership.Decision{}, domain.Faulty(domain.FieldError{Field: "code", Words: "is not the code of that balai"})
+		return membership.Decision{}, domain.JoinFieldErrors(domain.FieldError{Field: "code", Words: "is not the code of that balai"})
 	}
 	c.signed++
 	return membership.Decision{Done: c.signed >= 2}, c.Err
@@ -84,7 +84,7 @@ func (c *FakeConsole) MembersAsAdmin(context.Context, domain.Actor) ([]membershi
 func (c *FakeConsole) Invite(_ context.Context, _ domain.Actor, code domain.BalaiCode, _ int) (membership.Invitation, error) {
 	if code != "LMP" {
 		return membership.Invitation{},
-			domain.Faulty(domain.FieldError{Field: "code", Words: "must be 3 to 8 capital letters and digits, a letter first"})
+			domain.JoinFieldErrors(domain.FieldError{Field: "code", Words: "must be 3 to 8 capital letters and digits, a letter first"})
 	}
 	return membership.Invitation{Text: "serasi-invitation-1:abc", Expires: Noon.Add(time.Hour)}, c.Err
 }
@@ -111,7 +111,7 @@ func (c *FakeConsole) LedgerTime(context.Context, domain.Actor) (membership.Ledg
 
 func (c *FakeConsole) ConfirmTime(_ context.Context, _ domain.Actor, now time.Time) (membership.LedgerTime, error) {
 	if !now.Equal(c.Time.Clock) {
-		return c.Time, domain.Faulty(domain.FieldError{Field: "now", Words: "is not what the clock of this node shows"})
+		return c.Time, domain.JoinFieldErrors(domain.FieldError{Field: "now", Words: "is not what the clock of this node shows"})
 	}
 	c.Time.LeapSeconds = 0
 	return c.Time, c.Err

@@ -18,7 +18,7 @@ func (d *FakeHandoffs) AddNote(
 ) (referral.Handoff, error) {
 	d.H.Notes = append(d.H.Notes, referral.HandoffNote{NewHandoffNote: in, By: "SRK", At: Noon, Delivery: "unsupported"})
 	d.H.Arrived = in.When
-	return d.H, domain.Faulty(in.Check()...)
+	return d.H, domain.JoinFieldErrors(in.Check()...)
 }
 
 const (
@@ -56,7 +56,7 @@ func (d *FakeHandoffs) List(_ context.Context, _ domain.Actor, q referral.Handof
 		p.Items = nil
 	}
 	if q.Within < 0 {
-		return p, domain.Faulty(domain.FieldError{Field: "within", Words: "must be 1 to 365 days"})
+		return p, domain.JoinFieldErrors(domain.FieldError{Field: "within", Words: "must be 1 to 365 days"})
 	}
 	return p, nil
 }
@@ -97,7 +97,7 @@ func (d *FakeHandoffs) Act(
 	if d.Refused != nil {
 		return d.H, d.Refused
 	}
-	if err := domain.Faulty(in.Check(act, d.H)...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check(act, d.H)...); err != nil {
 		return d.H, err
 	}
 	d.Acts, d.Said = append(d.Acts, act), in
@@ -169,7 +169,7 @@ func (d *FakeHandoffs) Offer(_ context.Context, _ domain.Actor, o referral.NewOf
 			faults = append(faults, domain.FieldError{Field: "grounds." + string(id) + ".basis", Words: "there is no consent to share this case with that balai; record it, or name another basis"})
 		}
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return nil, err
 	}
 	return []referral.Handoff{{ID: HandoffID, Group: GroupID}}, nil

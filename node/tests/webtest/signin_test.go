@@ -138,7 +138,7 @@ func TestTwoPagesAskForThePassword(t *testing.T) {
 
 func TestFirstAccount(t *testing.T) {
 	w := webtest.New(t)
-	w.Sessions.First = domain.Faulty(domain.FieldError{Field: "password", Words: "is missing"})
+	w.Sessions.First = domain.JoinFieldErrors(domain.FieldError{Field: "password", Words: "is missing"})
 	if a := w.Post("/masuk/pertama", "code", "X", "login", "it"); a.StatusCode != http.StatusUnprocessableEntity || !a.Has(`href="#f-password"`) || !a.Has(`aria-invalid="true"`) {
 		t.Errorf("%d %s", a.StatusCode, a.HTML)
 	}

@@ -16,7 +16,7 @@ func (c *FakeConsole) ServerPlan(context.Context, domain.Actor) (health.ServerPl
 
 // SetServerHours implements healthparts.Console.
 func (c *FakeConsole) SetServerHours(_ context.Context, _ domain.Actor, hours health.ServerHours) (health.ServerPlan, error) {
-	err := cmp.Or(c.Err, domain.Faulty(hours.Check()...))
+	err := cmp.Or(c.Err, domain.JoinFieldErrors(hours.Check()...))
 	if err == nil {
 		c.Plan.Hours = hours
 	}

@@ -33,7 +33,7 @@ func (fs *Service) Fill(ctx context.Context, by domain.Actor, id domain.CaseID, 
 			return err
 		}
 		faults := append(form.CheckAnswers(in.Answers, in.At.In(f.Zone())), casewrite.FutureTimeFieldErrors(in.At, f.Now())...)
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		f.SetEventTime(in.At)

@@ -55,7 +55,7 @@ func LibraryFor(tx domain.Tx, c domain.Case, now time.Time) ([]forms.Form, error
 // version is not the next one of that code.
 func (fs *Service) PutForm(ctx context.Context, by domain.Actor, form forms.Form) (forms.Form, error) {
 	form.Balai = fs.cfg.Balai
-	if err := domain.Faulty(form.CheckUnnumbered()...); err != nil {
+	if err := domain.JoinFieldErrors(form.CheckUnnumbered()...); err != nil {
 		return forms.Form{}, err
 	}
 	err := fs.cfg.Write(ctx, by, domain.SetUp, ofForms, func(tx *domain.GuardedTx) error {
@@ -89,7 +89,7 @@ func (fs *Service) PutFormIn(tx domain.Tx, by domain.Actor, form *forms.Form) er
 // refuse; nothing is kept.
 func (fs *Service) Preview(ctx context.Context, by domain.Actor, form forms.Form) (forms.Preview, error) {
 	form.Balai = fs.cfg.Balai
-	if err := domain.Faulty(form.CheckUnnumbered()...); err != nil {
+	if err := domain.JoinFieldErrors(form.CheckUnnumbered()...); err != nil {
 		return forms.Preview{}, err
 	}
 	out := forms.Preview{From: form.From, Title: form.Title}
@@ -124,7 +124,7 @@ func numberForm(tx domain.Tx, form *forms.Form) error {
 	}
 	if form.Version == 0 {
 		form.Version = last + 1
-		return domain.Faulty(form.Check()...)
+		return domain.JoinFieldErrors(form.Check()...)
 	}
 	if form.Version != last+1 {
 		return domain.Conflict.Because("the next version of form %s here is %d", form.Code, last+1)
@@ -204,7 +204,7 @@ func (fs *Service) Begin(ctx context.Context, by domain.Actor, id domain.CaseID,
 		}
 		form, ok := forms.Current(all, code, f.Now().In(f.Zone()))
 		if !ok {
-			return domain.Faulty(domain.FieldError{
+			return domain.JoinFieldErrors(domain.FieldError{
 				Field: "form",
 				Words: "is not a form of this balai; there are: " + codesOf(all),
 			})

@@ -65,7 +65,7 @@ func (fs *Service) AskForSection(
 		}
 		if open, found := domain.First(all, func(o forms.Request) bool { return o.IsOpen() && o.Sheet == s.ID && o.Section == r.Section }); found {
 			if r = open; open.To != in.To {
-				return domain.Faulty(domain.FieldError{Field: "section", Words: "was asked of another colleague; withdraw that first"})
+				return domain.JoinFieldErrors(domain.FieldError{Field: "section", Words: "was asked of another colleague; withdraw that first"})
 			}
 		}
 		if r.As, err = fs.letIn(f, by, s, form, r); err != nil {
@@ -119,7 +119,7 @@ func newRequest(f File, s forms.FormInstance, form forms.Classified, in NewSecti
 	if faults.Day("due", r.Due); r.Due.Valid() && r.Due < f.Day(f.Now()) {
 		faults.Addf("due", "lies in the past")
 	}
-	return r, domain.Faulty(faults...)
+	return r, domain.JoinFieldErrors(faults...)
 }
 
 // letIn opens the case to the colleague of r, if both she and by may see its section.
@@ -145,9 +145,9 @@ func (fs *Service) letIn(f File, by domain.Actor, s forms.FormInstance, form for
 	open, _ := form.Open(section, answer, fs.sightOf(f.Tx(), her, *f.Case()))
 	switch {
 	case fs.cfg.Authorizer.Check(f.Tx(), her, access.Assist, f.Case()) != nil:
-		err = domain.Faulty(domain.FieldError{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
 	case len(open.Fields) == 0:
-		err = domain.Faulty(domain.FieldError{Field: "to",
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "to",
 			Words: "may not see this section: it is confidential, or for those who work with health"})
 	}
 	return as, err
@@ -288,7 +288,7 @@ func (fs *Service) SignAsked(
 		}
 		switch {
 		case len(faults) > 0:
-			return domain.Faulty(faults...)
+			return domain.JoinFieldErrors(faults...)
 		case len(a.answer.Values) == 0:
 			return domain.Invalid.Because("answer at least one question before you sign")
 		case version != a.answer.Version:
@@ -311,7 +311,7 @@ func (fs *Service) DeclineAsked(ctx context.Context, by domain.Actor, id domain.
 	faults.Need("why", why, domain.MaxValue)
 	return fs.write(ctx, by, access.Assist, ofSectionRequest, id, func(f File) error {
 		if _, err := fs.askedOfHer(f.Tx(), by, *f.Case(), request); err != nil || len(faults) > 0 {
-			return cmp.Or(domain.Faulty(faults...), err)
+			return cmp.Or(domain.JoinFieldErrors(faults...), err)
 		}
 		return EndRequests(f, func(r forms.Request) bool { return r.ID == request }, forms.RequestDeclined, why)
 	})

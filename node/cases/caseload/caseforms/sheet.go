@@ -241,7 +241,7 @@ func (fs *Service) answer(
 		return was, err
 	}
 	faults := form.CheckAnswer(open, values, was.Values, f.EventTime().In(f.Zone()))
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return was, err
 	}
 	a := forms.SavedSection{
@@ -308,7 +308,7 @@ func (fs *Service) Sign(
 	if g.Signer, g.TypedBy = by.Name, ""; g.Name != "" {
 		g.Signer, g.TypedBy = "", by.Name
 	}
-	if err := domain.Faulty(g.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(g.Check()...); err != nil {
 		return s, err
 	}
 	err := fs.write(ctx, by, act, ofSignature, id, func(f File) error {
@@ -365,5 +365,5 @@ func checkComplete(f File, s forms.FormInstance, form forms.Classified, sees for
 			faults = append(faults, domain.FieldError{Field: section.Key + "." + field.Key, Words: "is missing"})
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }

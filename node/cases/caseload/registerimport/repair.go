@@ -77,7 +77,7 @@ func (s *Service) RepairEarlierImports(ctx context.Context, by domain.Actor, day
 	var leads []domain.Colleague
 	err = s.cfg.Authorize(ctx, by, domain.Import, PartImport, func(tx domain.Tx) (err error) {
 		leads, err = PossibleLeads(tx)
-		return cmp.Or(err, domain.Faulty(faults...))
+		return cmp.Or(err, domain.JoinFieldErrors(faults...))
 	})
 	if err != nil {
 		return done, err

@@ -11,7 +11,7 @@ import (
 // Limit returns the length of a page for which somebody asked: 1 to 100, and 50 for 0. The error is Invalid.
 func Limit(asked int) (int, error) {
 	if asked < 0 || asked > 100 {
-		return 0, domain.Faulty(domain.FieldError{Field: "limit", Words: "must be 1 to 100"})
+		return 0, domain.JoinFieldErrors(domain.FieldError{Field: "limit", Words: "must be 1 to 100"})
 	}
 	return cmp.Or(asked, 50), nil
 }

@@ -50,7 +50,7 @@ func (k Key) TextDown(s string) Key {
 }
 
 // ErrCursor refuses what no page gave as its cursor.
-var ErrCursor = domain.Faulty(domain.FieldError{Field: "cursor", Words: "is not one that a page before gave"})
+var ErrCursor = domain.JoinFieldErrors(domain.FieldError{Field: "cursor", Words: "is not one that a page before gave"})
 
 // Cursor asks for the rows behind k. A checksum tells it from one that was mistyped or cut short.
 func (k Key) Cursor() string {

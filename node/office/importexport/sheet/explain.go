@@ -42,5 +42,5 @@ func Explain(err error) error {
 }
 
 func fileFault(words string) error {
-	return domain.Faulty(domain.FieldError{Field: "file", Words: words})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: words})
 }

@@ -116,7 +116,7 @@ func (s *Service) country(ctx context.Context, by domain.Actor, m report.Month, 
 // Published is Country for a partner's program that the head has allowed it. The caller writes the audit line.
 func (s *Service) Published(m report.Month) (Country, error) {
 	if faults := m.Check(); m != "" && faults != nil {
-		return Country{}, domain.Faulty(faults...)
+		return Country{}, domain.JoinFieldErrors(faults...)
 	}
 	return s.gather(m, s.cfg.ViewImpersonal)
 }

@@ -45,7 +45,7 @@ func (s *Service) enter(
 	ctx context.Context, by domain.Actor, m report.Month, read func() ([]BalaiTable, error),
 	where func(int, domain.FieldError) domain.FieldError,
 ) (lines []CountryBalai, err error) {
-	if err := domain.Faulty(m.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(m.Check()...); err != nil {
 		return nil, err
 	}
 	r, err := s.roll()
@@ -113,7 +113,7 @@ func (s *Service) enterAll(tx domain.Tx, m report.Month, r roll, tables []BalaiT
 	}
 	after, err := s.statementsOf(tx, m)
 	if err != nil || len(faults) > 0 {
-		return nil, errors.Join(err, domain.Faulty(faults...))
+		return nil, errors.Join(err, domain.JoinFieldErrors(faults...))
 	}
 	return slices.DeleteFunc(linesOf(r, current(after), before), func(line CountryBalai) bool {
 		return !slices.ContainsFunc(balai, func(b listed) bool { return b.id == line.ID })
@@ -182,7 +182,7 @@ func (t BalaiTable) counts(m report.Month, r roll, from listed) (c counts, f dom
 // Withdraw takes back a table that was entered by mistake: the balai is missing again.
 // The error is that of Enter, or NotFound.
 func (s *Service) Withdraw(ctx context.Context, by domain.Actor, m report.Month, balai string) error {
-	if err := domain.Faulty(m.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(m.Check()...); err != nil {
 		return err
 	}
 	return s.cfg.Write(ctx, by, domain.SignReport, "withdraw national "+string(m), func(tx *domain.GuardedTx) error {
@@ -227,7 +227,7 @@ func (s *Service) EnterFile(ctx context.Context, by domain.Actor, m report.Month
 }
 
 func fileFault(words string) error {
-	return domain.Faulty(domain.FieldError{Field: "file", Words: words})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: words})
 }
 
 // tablesIn reads the first table whose headings are those of Blank.

@@ -250,7 +250,7 @@ func (s *Service) Own(ctx context.Context, by domain.Actor, m report.Month) (Own
 }
 
 func (s *Service) own(ctx context.Context, by domain.Actor, m report.Month) (own OwnMonth, now counts, err error) {
-	if err := domain.Faulty(m.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(m.Check()...); err != nil {
 		return own, nil, err
 	}
 	self, err := s.self()
@@ -327,7 +327,7 @@ func (s *Service) Correct(ctx context.Context, by domain.Actor, m report.Month, 
 // read runs f for somebody who may read the country.
 func (s *Service) read(ctx context.Context, by domain.Actor, m report.Month, what string, f func(*domain.GuardedTx) error) error {
 	if m != "" {
-		if err := domain.Faulty(m.Check()...); err != nil {
+		if err := domain.JoinFieldErrors(m.Check()...); err != nil {
 			return err
 		}
 	}

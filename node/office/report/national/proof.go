@@ -28,7 +28,7 @@ type proofFile struct {
 // Proof returns all statements of a month as they were signed, for Verify.
 // The error is Invalid or Forbidden.
 func (s *Service) Proof(ctx context.Context, by domain.Actor, m report.Month) (paging.File, error) {
-	if err := domain.Faulty(m.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(m.Check()...); err != nil {
 		return paging.File{}, err
 	}
 	p := proofFile{Format: proofFormat, Federation: s.cfg.Federation, Month: m}

@@ -143,7 +143,7 @@ func (s *Service) workbook(name, format string, sheets []report.Worksheet) (pagi
 	return paging.File{Name: name + "." + format, Media: media[format], Content: content.Bytes()}, nil
 }
 
-var errFormat = domain.Faulty(domain.FieldError{Field: "format", Words: "must be csv or xlsx"})
+var errFormat = domain.JoinFieldErrors(domain.FieldError{Field: "format", Words: "must be csv or xlsx"})
 
 // Download returns a month as a csv or xlsx file that ends in what each column means.
 // The error is Invalid or Forbidden.

@@ -262,7 +262,7 @@ func checkChoice(c health.BackupPeerChoice, able []domain.BalaiCode) error {
 	if c.BudgetMB < 0 || c.BudgetMB > 100_000 {
 		faults = append(faults, domain.FieldError{Field: "budgetMB", Words: "must be between 1 and 100000"})
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // BackupPeers says who keeps this balai and how far, and whom it keeps.

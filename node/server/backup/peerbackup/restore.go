@@ -105,7 +105,7 @@ func restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored
 	case r.File != nil:
 		return fromFile(ctx, cfg, r, a)
 	case a == nil:
-		return out, domain.Faulty(domain.FieldError{Field: "invitation", Words: "is missing"})
+		return out, domain.JoinFieldErrors(domain.FieldError{Field: "invitation", Words: "is missing"})
 	}
 	return fromBackupPeers(ctx, cfg, r, a, nil)
 }

@@ -132,7 +132,7 @@ func (v *pageRequest) newUser() error {
 	in.Password = f.Value("password") // blanks count
 	u, err := v.Accounts.Create(v.Ctx, v.By, in)
 	if errors.Is(err, access.ErrLoginTaken) { // programs get a conflict, but on a page it is the fault of one field
-		err = domain.Faulty(domain.FieldError{Field: "login", Words: "this login is taken"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "login", Words: "this login is taken"})
 	}
 	if err != nil {
 		return v.ShowFaults(f, err, v.showNewUser)

@@ -72,7 +72,7 @@ func atOtherFields(err error, other []health.DayHours) error {
 			}
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 func (v *pageRequest) saveHours() error {
@@ -128,7 +128,7 @@ func (v *pageRequest) saveMaintenance() error {
 	if !f.Has("langkah", "akhiri") {
 		span = health.TimeSpan{From: read("from"), Until: read("until")}
 	}
-	err := domain.Faulty(faults...)
+	err := domain.JoinFieldErrors(faults...)
 	if err == nil {
 		_, err = v.Admin.SetMaintenance(v.Ctx, v.By, span)
 	}

@@ -38,7 +38,7 @@ func (v *pageRequest) inChosenZone(f *ui.Form, m medicineDay, typed time.Time) (
 	case typed.IsZero() || there == nil || zone == v.Zone.String():
 		return typed, nil
 	case zone != there.String():
-		return typed, domain.Faulty(domain.FieldError{Field: fieldZone, Words: "is missing"})
+		return typed, domain.JoinFieldErrors(domain.FieldError{Field: fieldZone, Words: "is missing"})
 	}
 	return time.Date(typed.Year(), typed.Month(), typed.Day(), typed.Hour(), typed.Minute(), 0, 0, there), nil
 }

@@ -73,7 +73,7 @@ func (v *pageRequest) readGivenAt(f *ui.Form, in *medicines.NewDose) error {
 	}
 	switch kind := untouchedProposal(f, typed); {
 	case typed.IsZero():
-		return domain.Faulty(domain.FieldError{Field: "givenAt", Words: "is missing"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "givenAt", Words: "is missing"})
 	case kind == proposedSaved:
 	case kind == proposedDue:
 		in.AtDueTime = true

@@ -39,7 +39,7 @@ func (v *pageRequest) askIfSureOfAid(k careparts.Sheet, f *ui.Form) error {
 	if len(earlier) == 0 {
 		return err
 	}
-	return domain.Faulty(domain.FieldError{Field: fieldRepeat, Words: "this person already got this item"})
+	return domain.JoinFieldErrors(domain.FieldError{Field: fieldRepeat, Words: "this person already got this item"})
 }
 
 // withoutAidReason leaves out the field for a reason, unless the form changes aid or was refused for the lack of one.

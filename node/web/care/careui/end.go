@@ -150,7 +150,7 @@ func (v *pageRequest) saveSettlement(f *ui.Form) error {
 		return err
 	}
 	if len(earlier) > 0 && f.Value(fieldRepeat) == "" {
-		return domain.Faulty(domain.FieldError{Field: fieldRepeat, Words: "this person already got this item"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: fieldRepeat, Words: "this person already got this item"})
 	}
 	_, err = v.Care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), in)
 	return err
@@ -263,7 +263,7 @@ func (v *pageRequest) saveCalendar() error {
 			faults = append(faults, domain.FieldError{Field: name, Words: "is not a number"})
 		}
 	}
-	err := domain.Faulty(faults...)
+	err := domain.JoinFieldErrors(faults...)
 	if err == nil && len(c.Check()) == 0 {
 		if asked, err := v.askBeforeClosingDays(f, c); asked || err != nil {
 			return err
@@ -273,7 +273,7 @@ func (v *pageRequest) saveCalendar() error {
 		_, err = v.Care.SetCalendar(v.Ctx, v.By, v.Version(), c)
 	}
 	if faults := domain.FieldErrors(err); len(faults) > 0 {
-		err = domain.Faulty(v.lineFieldErrors(faults)...)
+		err = domain.JoinFieldErrors(v.lineFieldErrors(faults)...)
 	}
 	return v.FinishEdit(f, err, v.calendarAgain, "/kalender", v.T("care.saved"))
 }

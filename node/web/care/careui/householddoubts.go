@@ -26,9 +26,9 @@ func (v *pageRequest) askIfSureOfMember(k careparts.Sheet, row care.ID, f *ui.Fo
 	}
 	switch m.DoubtAmong(others) {
 	case care.DoubtTwice:
-		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because the household has somebody of this name and year already"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "sure", Words: "must be ticked, because the household has somebody of this name and year already"})
 	case care.DoubtSecondHead:
-		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because the household has a head already"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "sure", Words: "must be ticked, because the household has a head already"})
 	}
 	return nil
 }

@@ -37,7 +37,7 @@ func readInterval(f *ui.Form, p *care.Prescription) error {
 	if p.EveryDays > care.MaxEveryDays || p.EveryMonths > care.MaxEveryMonths {
 		faults.Addf("every", "must not be longer than a year")
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 func fillInterval(f *ui.Form, p care.Prescription) {

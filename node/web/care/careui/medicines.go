@@ -317,7 +317,7 @@ func (v *pageRequest) stopMedicine(f *ui.Form) error {
 		return err
 	}
 	if at.IsZero() && f.Date("on") != "" {
-		return domain.Faulty(domain.FieldError{Field: "at", Words: "is missing"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "at", Words: "is missing"})
 	}
 	in := medicines.MedicineStop{Why: f.Trim("why"), At: at, OthersGoOn: f.Value("othersGoOn") != ""}
 	_, err = v.medicines().Stop(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), v.Version(), in)

@@ -116,7 +116,7 @@ func (v *pageRequest) readAnswer(f *ui.Form, q returnQuestion, m medicineDay) ([
 		return nil, nil
 	}
 	in.GivenAt = at
-	return []medicines.NewDose{in}, domain.Faulty(faults...)
+	return []medicines.NewDose{in}, domain.JoinFieldErrors(faults...)
 }
 
 func (v *pageRequest) checkReturn() error {
@@ -134,7 +134,7 @@ func (v *pageRequest) checkReturn() error {
 	}
 	in, faults := v.readReturn(f, m)
 	if len(faults) > 0 {
-		return v.ShowFaults(f, domain.Faulty(faults...), v.showReturn)
+		return v.ShowFaults(f, domain.JoinFieldErrors(faults...), v.showReturn)
 	}
 	err = v.medicines().CheckReturn(v.Ctx, v.By, v.CaseID(), in)
 	if errors.Is(err, domain.Conflict) {

@@ -104,7 +104,7 @@ func (v *pageRequest) recordSession() error {
 	var err error
 	if typed := f.Trim("minutes"); typed != "" {
 		if in.Minutes, err = strconv.Atoi(typed); err != nil {
-			err = domain.Faulty(domain.FieldError{Field: "minutes", Words: "is not a number"})
+			err = domain.JoinFieldErrors(domain.FieldError{Field: "minutes", Words: "is not a number"})
 		}
 	}
 	if err == nil {

@@ -44,7 +44,7 @@ func (v *pageRequest) readInstant(f *ui.Form, day, field string) (time.Time, err
 	}
 	at, err := time.ParseInLocation("2006-01-02 15:04", day+" "+parts.TypedTimeOfDay(f.Trim(field)), v.Zone)
 	if err != nil {
-		return at, domain.Faulty(domain.FieldError{Field: field, Words: "needs a day, and a time of day such as 09:30"})
+		return at, domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "needs a day, and a time of day such as 09:30"})
 	}
 	return at, nil
 }
@@ -71,7 +71,7 @@ func (v *pageRequest) readPrescription(f *ui.Form) (in medicines.NewPrescription
 	if f.Has("times", asNeeded) == (len(in.Times) > 0) {
 		checked := in.Prescription
 		checked.From = cmp.Or(checked.From, checked.Until, "2000-01-01") // the use case takes today
-		return in, domain.Faulty(
+		return in, domain.JoinFieldErrors(
 			append(checked.Check(), domain.FieldError{Field: "times", Words: "choose times, or else when needed"})...,
 		)
 	}
@@ -92,7 +92,7 @@ func readLimits(f *ui.Form, p *care.Prescription) error {
 	if err != nil {
 		faults.Addf("maxPer24h", "must be 1 or more")
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // fillPrescription keeps a first day in the past only if an interval counts from it.
@@ -181,7 +181,7 @@ func (v *pageRequest) saveOrder(f *ui.Form, line care.ID) (*medchart.Preview, er
 	return nil, nil
 }
 
-var errOtherLine = domain.Faulty(
+var errOtherLine = domain.JoinFieldErrors(
 	domain.FieldError{Field: "alongside", Words: "confirm that both are meant, or stop one of them first"},
 )
 

@@ -47,7 +47,7 @@ func (v *pageRequest) saveSingleDose(f *ui.Form) error {
 		Outcome: care.DoseTaken, IfOffered: true, Despite: doseparts.Despite(f, "despite"),
 	}
 	if in.Unlisted == "" {
-		return domain.Faulty(domain.FieldError{Field: "unlisted", Words: "is missing"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "unlisted", Words: "is missing"})
 	}
 	if err := v.readGivenAt(f, &in); err != nil {
 		return err

@@ -62,7 +62,7 @@ var staySteps = []stayStep{
 		stay, err := v.Care.MoveBed(v.Ctx, v.By, v.CaseID(), v.Version(), a)
 		if errors.Is(err, caseload.ErrSameBeds) { // a family is offered its own beds, so that it can change only some
 			_, text := domain.Explain(err)
-			err = domain.Faulty(domain.FieldError{Field: "bed", Words: text})
+			err = domain.JoinFieldErrors(domain.FieldError{Field: "bed", Words: text})
 		}
 		return stay, err
 	})},

@@ -88,10 +88,10 @@ func (v *pageRequest) readDecision(f *ui.Form) (fieldwork.FieldDecision, error) 
 	case f.Trim("number") != "":
 		d.Case = v.Cases.Assistance().CaseNumbered(v.By, f.Trim("number"))
 		if d.Case == "" {
-			return d, domain.Faulty(domain.FieldError{Field: "number", Words: "is not in the list"})
+			return d, domain.JoinFieldErrors(domain.FieldError{Field: "number", Words: "is not in the list"})
 		}
 	case chosen == "" && d.Accept == fieldwork.Duplicate:
-		return d, domain.Faulty(domain.FieldError{Field: "case", Words: "is missing"})
+		return d, domain.JoinFieldErrors(domain.FieldError{Field: "case", Words: "is missing"})
 	case chosen != somebodyNew:
 		d.Case = domain.CaseID(chosen)
 	}

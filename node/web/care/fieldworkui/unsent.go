@@ -41,7 +41,7 @@ func (v *pageRequest) showUpload(f *ui.Form) error {
 func (v *pageRequest) uploadEntries() error {
 	f := v.Form()
 	if v.Upload == nil {
-		return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "file", Words: "is missing"}), v.showUpload)
+		return v.ShowFaults(f, domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is missing"}), v.showUpload)
 	}
 	result, err := v.Fieldwork.Upload(v.Ctx, v.By, v.Upload)
 	if result.Refused > 0 {

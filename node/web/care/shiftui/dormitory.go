@@ -186,7 +186,7 @@ func atRows(err error, list string, fields []string) error {
 			}
 		}
 	}
-	return cmp.Or(domain.Faulty(faults...), err)
+	return cmp.Or(domain.JoinFieldErrors(faults...), err)
 }
 
 func (v *pageRequest) portrait() error {

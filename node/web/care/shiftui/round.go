@@ -332,7 +332,7 @@ func givenRound(f *ui.Form) (medicines.GivenRound, error) {
 	if len(answered) > 0 {
 		in.Doses = answered
 	}
-	return in, domain.Faulty(faults...)
+	return in, domain.JoinFieldErrors(faults...)
 }
 
 // givenDose reads the answer to the dose that ref names, and the holds that the form showed.
@@ -371,7 +371,7 @@ func atDoseFields(err error, in medicines.GivenRound) error {
 		}
 	}
 	fields := sliceutil.Map(in.Doses, func(d medicines.GivenDose) string { return outcomeField(d.Medicine) })
-	return atRows(cmp.Or(domain.Faulty(faults...), err), "doses", fields)
+	return atRows(cmp.Or(domain.JoinFieldErrors(faults...), err), "doses", fields)
 }
 
 func (v *pageRequest) recordRound() error {

@@ -88,7 +88,7 @@ func (v *pageRequest) assignStaff() error {
 	lastDay := domain.Day(f.Date("until"))
 	faults.Day("until", lastDay)
 	if len(faults) > 0 {
-		return v.ShowFaults(f, domain.Faulty(faults...), v.showStaff)
+		return v.ShowFaults(f, domain.JoinFieldErrors(faults...), v.showStaff)
 	}
 	if lastDay != "" {
 		in.Until = lastDay.Plus(1).In(v.Zone)

@@ -23,7 +23,7 @@ func (v *pageRequest) caseInField(f *ui.Form) (domain.CaseID, error) {
 		return domain.CaseID(text), nil
 	}
 	if text == "" {
-		return "", domain.Faulty(domain.FieldError{Field: "kasus", Words: "is missing"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "kasus", Words: "is missing"})
 	}
 	found, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: text})
 	for _, card := range found.Items {
@@ -31,7 +31,7 @@ func (v *pageRequest) caseInField(f *ui.Form) (domain.CaseID, error) {
 			return card.ID, nil
 		}
 	}
-	return "", cmp.Or(err, domain.Faulty(domain.FieldError{Field: "kasus", Words: "is not the number of a case here"}))
+	return "", cmp.Or(err, domain.JoinFieldErrors(domain.FieldError{Field: "kasus", Words: "is not the number of a case here"}))
 }
 
 // choosesFromTeam reports whether the visitor cannot look up cases, and picks one of their own people.

@@ -27,7 +27,7 @@ func (v *pageRequest) saveOne(s *formparts.FoldedSheet, i int, prefix string) er
 	case errors.Is(err, domain.Invalid) && i != s.Current && len(domain.FieldErrors(err)) > 0:
 		var faults domain.Checker
 		faults.Within(section.Key, domain.FieldErrors(err))
-		return domain.Faulty(faults...)
+		return domain.JoinFieldErrors(faults...)
 	case err != nil:
 		return err
 	}

@@ -69,7 +69,7 @@ func (v *pageRequest) archiveLink(f web.CaseFile) []ui.NavItem {
 func (v *pageRequest) addDocument() error {
 	form := v.Form()
 	d := domain.Document{Kind: form.Value("kind"), Title: form.Trim("title"), Addendum: form.Value("addendum") != ""}
-	err := domain.Faulty(domain.FieldError{Field: "file", Words: "is missing"})
+	err := domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is missing"})
 	if v.Upload != nil {
 		_, err = v.Cases.AddDocument(v.Ctx, v.By, v.CaseID(), d, v.Upload)
 	}

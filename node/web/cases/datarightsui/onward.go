@@ -60,7 +60,7 @@ func (v *pageRequest) decide() error {
 	var in datarights.NoticeDecision
 	if f.Values.Has("tolak") {
 		if in.Refuse = f.Value("refuse"); in.Refuse == "" { // without a ground the use case would carry it out
-			return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "refuse", Words: "is missing"}), v.showNotice)
+			return v.ShowFaults(f, domain.JoinFieldErrors(domain.FieldError{Field: "refuse", Words: "is missing"}), v.showNotice)
 		}
 	}
 	w, err := v.DataRights.Decide(v.Ctx, v.By, v.Part("wish"), in)

@@ -152,7 +152,7 @@ func (v *pageRequest) relateIfSure(form *ui.Form) error {
 	r := ui.Read[caseload.Relation](form)
 	doubt, err := v.Cases.DoubtOfRelation(v.Ctx, v.By, v.CaseID(), r)
 	if err == nil && doubt != "" && form.Value("sure") == "" {
-		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because their ages do not fit this relation"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "sure", Words: "must be ticked, because their ages do not fit this relation"})
 	}
 	return v.Cases.Relate(v.Ctx, v.By, v.CaseID(), r) // it refuses whatever the question did
 }

@@ -106,7 +106,7 @@ func (v *pageRequest) dayAfter(form *ui.Form, name string) (time.Time, error) {
 	}
 	t, err := time.ParseInLocation(time.DateOnly, day, v.Zone)
 	if err != nil {
-		return t, domain.Faulty(domain.FieldError{Field: name, Words: "is not a date such as 2026-08-17"})
+		return t, domain.JoinFieldErrors(domain.FieldError{Field: name, Words: "is not a date such as 2026-08-17"})
 	}
 	return t.AddDate(0, 0, 1).UTC(), nil
 }

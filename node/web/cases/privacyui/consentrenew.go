@@ -46,7 +46,7 @@ func (v *pageRequest) renew() error {
 		return !slices.Contains(form.Values["consents"], string(c.ID))
 	})
 	if len(ticked) == 0 {
-		err = domain.Faulty(domain.FieldError{Field: "consents", Words: "is missing"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "consents", Words: "is missing"})
 	}
 	var added domain.Consent
 	for _, old := range ticked {

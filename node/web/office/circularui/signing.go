@@ -85,7 +85,7 @@ func (v *pageRequest) showHandIn(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("circular.hand"), Lead: v.T("circular.hand.about"), Form: f}, handInBody(v.PageRequest, f))
 }
 
-var errUnsigned = domain.Faulty(domain.FieldError{Field: "file", Words: "is not a circular that an officer has signed"})
+var errUnsigned = domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is not a circular that an officer has signed"})
 
 func (v *pageRequest) handIn() error {
 	f := v.Form()
@@ -95,7 +95,7 @@ func (v *pageRequest) handIn() error {
 	}
 	text, err = textfile.Decode(text)
 	if err != nil {
-		return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "file", Words: err.Error()}), v.showHandIn)
+		return v.ShowFaults(f, domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: err.Error()}), v.showHandIn)
 	}
 	var p circular.Paper
 	if json.Unmarshal(text, &p) != nil || p.Approval == nil {

@@ -17,7 +17,7 @@ func (v *pageRequest) showPreview(form *ui.Form) error {
 	var results []ui.Fact
 	if _, changed := formparts.ChangeRows(form); !changed && !isUnsent(form) {
 		def, values := v.draft.Form, v.section.Clean(formparts.AnswersOf(form, "", v.section))
-		v.MarkFaults(form, domain.Faulty(def.CheckAnswer(v.section, values, nil, v.Now().In(v.Zone))...))
+		v.MarkFaults(form, domain.JoinFieldErrors(def.CheckAnswer(v.section, values, nil, v.Now().In(v.Zone))...))
 		for _, score := range def.ScoresOf(v.section.Key, values) {
 			results = append(results, ui.Fact{Label: score.Title.In(v.Lang), Value: formparts.ResultWords(v.PageRequest, score)})
 		}

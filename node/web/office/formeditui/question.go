@@ -91,7 +91,7 @@ func (v *pageRequest) saveQuestion(form *ui.Form) error {
 		if form.Value("retire") != "" {
 			return formedit.RetireQuestion(f, v.place())
 		}
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		if err := formedit.EditQuestion(f, v.place(), in); err != nil {

@@ -103,7 +103,7 @@ func (v *pageRequest) saveScore(form *ui.Form) error {
 		Thresholds: readThresholds(&faults, form, score.Danger),
 	}
 	return v.save(form, v.showScore, v.formPath(), func(f *forms.Form) error {
-		if err := domain.Faulty(faults...); err != nil {
+		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
 		return formedit.EditScore(f, score.Key, in)

@@ -85,7 +85,7 @@ func (v *pageRequest) saveCounterDesk() error {
 func (v *pageRequest) counterMonthPage() error {
 	now := report.MonthOf(v.Now().In(v.Zone))
 	month := cmp.Or(report.Month(v.Query("bulan")), now)
-	if err := domain.Faulty(month.Check()...); err != nil {
+	if err := domain.JoinFieldErrors(month.Check()...); err != nil {
 		return err
 	}
 	if v.WantsTable() {

@@ -257,7 +257,7 @@ func (v *pageRequest) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 // roughAge is an age in years as people guess it: "70an", "sekitar 70", "70 th".
 var roughAge = regexp.MustCompile(`(?i)^(?:±|~|sekitar|kira-kira|about)? *(\d{1,3}) *(?:-? ?an|s)? *(?:th|thn|tahun|years?)?$`)
 
-var errAge = domain.Faulty(domain.FieldError{Field: "age", Words: "write the years as a number, such as 70, or 0 for a baby"})
+var errAge = domain.JoinFieldErrors(domain.FieldError{Field: "age", Words: "write the years as a number, such as 70, or 0 for a baby"})
 
 // bornOfAge is the range of years of birth of somebody who is between two ages.
 func (v *pageRequest) bornOfAge(from, to string) (string, error) {
@@ -271,7 +271,7 @@ func (v *pageRequest) bornOfAge(from, to string) (string, error) {
 	case err1 != nil || young < 0 || young > 130:
 		return "", errAge
 	case err2 != nil || old < young || old > 130:
-		return "", domain.Faulty(domain.FieldError{Field: "age", Words: "must be a number of years, and not below the first age"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "age", Words: "must be a number of years, and not below the first age"})
 	}
 	year := v.Now().In(v.Zone).Year()
 	return fmt.Sprintf("%d..%d", year-old-1, year-young), nil
@@ -336,7 +336,7 @@ func partsOfLine(line string) (parts []string, isClear bool) {
 }
 
 func badLine(n int) error {
-	return domain.Faulty(domain.FieldError{
+	return domain.JoinFieldErrors(domain.FieldError{
 		Field: "others",
 		Words: fmt.Sprintf("line %d must be a name; L or P; an age", n+1),
 	})

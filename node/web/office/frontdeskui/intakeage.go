@@ -31,7 +31,7 @@ func (v *pageRequest) born(form *ui.Form) (value string, estimated bool, err err
 		months, _ := strconv.Atoi(found[1]) // it is two digits
 		return today.AddDate(0, -months, 1-today.Day()).Format("2006-01"), true, nil
 	}
-	err = domain.Faulty(domain.FieldError{Field: "age", Words: v.T("intake.age.wrong")})
+	err = domain.JoinFieldErrors(domain.FieldError{Field: "age", Words: v.T("intake.age.wrong")})
 	if years := roughAge.FindStringSubmatch(typed); years != nil {
 		value, err = v.bornOfAge(years[1], "")
 	} else if years := ageRange.FindStringSubmatch(typed); years != nil {

@@ -26,7 +26,7 @@ func (v *pageRequest) repairEarlierImports() error {
 	f := v.Form()
 	days := sliceutil.Map(f.Values["days"], func(day string) domain.Day { return domain.Day(day) })
 	if len(days) == 0 { // the use case would take all
-		return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "days", Words: "is missing"}), v.earlierImportsForm)
+		return v.ShowFaults(f, domain.JoinFieldErrors(domain.FieldError{Field: "days", Words: "is missing"}), v.earlierImportsForm)
 	}
 	done, err := v.Cases.RegisterImport().RepairEarlierImports(v.Ctx, v.By, days)
 	told := v.T("earlier.done", "n", done.People, "assigned", done.Assigned, "origins", done.Origins)

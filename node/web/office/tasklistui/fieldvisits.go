@@ -157,7 +157,7 @@ func (v *pageRequest) addFieldVisit() (err error) {
 	id := assistance.CaseNumbered(v.By, cmp.Or(f.Trim("number"), f.Value("who")))
 	note := caseload.OwnNote{Kind: "visit", Text: parts.LongText(f, "text")}
 	if note.At, err = v.Moment(f, "at"); id == "" {
-		err = domain.Faulty(domain.FieldError{Field: "who", Words: "is not in the list"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "who", Words: "is not in the list"})
 	}
 	if err == nil {
 		_, err = assistance.AddNote(v.Ctx, v.By, id, note)

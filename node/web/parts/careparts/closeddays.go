@@ -54,14 +54,14 @@ func DoubtsDay(v *web.PageRequest, careService *caseload.Care, f *ui.Form, field
 		return nil // the use case names that fault
 	}
 	if day < v.Today() || day == v.Today() && clock != "" && parts.TypedTimeOfDay(clock) < v.Now().In(v.Zone).Format("15:04") {
-		return domain.Faulty(domain.FieldError{Field: field, Words: "is over already"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "is over already"})
 	}
 	c, err := careService.Calendar(v.Ctx, v.By)
 	if err != nil || c.Works(day) || f.Value(FieldAnyway) == string(day) {
 		return err
 	}
 	f.Values.Set(FieldAsked, string(day))
-	return domain.Faulty(domain.FieldError{Field: field, Words: "the balai is closed on that day"})
+	return domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "the balai is closed on that day"})
 }
 
 // FieldAsked holds what AnywayCheck offers to confirm.

@@ -111,7 +111,7 @@ func Read[T any](f *ui.Form, inputs []Input) (T, error) {
 	if err != nil {
 		return out, fmt.Errorf("read a form: %w", err)
 	}
-	return out, domain.Faulty(faults...)
+	return out, domain.JoinFieldErrors(faults...)
 }
 
 func ReadPeople(f *ui.Form) []care.Participant {

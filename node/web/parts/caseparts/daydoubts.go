@@ -22,5 +22,5 @@ func AskIfSureOfDay(v *web.PageRequest, f *ui.Form, doubtsOf DayDoubts) error {
 	if len(doubts) == 0 {
 		return err
 	}
-	return domain.Faulty(domain.FieldError{Field: "sure", Words: doubts[0].Words})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "sure", Words: doubts[0].Words})
 }

@@ -87,7 +87,7 @@ func WholeConsent(f *ui.Form, giverField, wayField string) error {
 	case way != "" && !f.Values.Has(giverField):
 		missing.Need(giverField, giver, domain.MaxValue)
 	}
-	return domain.Faulty(missing...)
+	return domain.JoinFieldErrors(missing...)
 }
 
 // GivenWords say who answered, and how.

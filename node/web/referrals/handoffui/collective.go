@@ -173,7 +173,7 @@ func (v *pageRequest) withNamesOfRefused(err error) error {
 	if !named {
 		return err
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // collective sends the letter for all who were ticked, or asks the head to.
@@ -188,7 +188,7 @@ func (v *pageRequest) collective() error {
 	if f.Bad() {
 		return v.showCollective(f)
 	}
-	if faults := append(v.offerFieldErrors(f, o), halfConsents(f, o)...); v.markGroundFaults(f, domain.Faulty(faults...)) {
+	if faults := append(v.offerFieldErrors(f, o), halfConsents(f, o)...); v.markGroundFaults(f, domain.JoinFieldErrors(faults...)) {
 		return v.showCollective(f)
 	}
 	if parted := v.partingsOf(o.Kind, o.Cases); len(parted) > 0 && f.Value(careparts.FieldAnyway) != markOfPartings(parted) {

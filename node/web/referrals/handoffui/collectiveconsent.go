@@ -60,5 +60,5 @@ func (v *pageRequest) recordConsents(f *ui.Form, o referral.NewOffer) error {
 			faults = append(faults, domain.FieldError{Field: prefix + x.Field, Words: x.Words})
 		}
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }

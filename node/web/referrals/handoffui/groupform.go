@@ -137,7 +137,7 @@ func (v *pageRequest) saveGroup(page referral.Phase) error {
 		_, err = v.Handoffs.ActOnGroup(v.Ctx, v.By, g.ID, phase, step)
 	}
 	if faults := domain.FieldErrors(err); len(faults) > 0 { // whatever its kind, it says whom it concerns
-		err = domain.Faulty(faults...)
+		err = domain.JoinFieldErrors(faults...)
 	}
 	again := func(f *ui.Form) error { return v.showGroup(f, page) }
 	return v.Finish(f, err, again, overviewPath(g), v.N("group.done."+string(phase), len(step.People)))

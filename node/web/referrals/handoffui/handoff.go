@@ -222,9 +222,9 @@ func (v *pageRequest) checkStep(f *ui.Form, h referral.Handoff, s stepLink) erro
 	case "depart":
 		v.resolveNone(f, "form.belongings", nothingBrought)
 		v.questionDepartureDay(f, h)
-		return domain.Faulty(f.FieldErrors...)
+		return domain.JoinFieldErrors(f.FieldErrors...)
 	case "onward":
-		return domain.Faulty(bedFieldErrors(f)...)
+		return domain.JoinFieldErrors(bedFieldErrors(f)...)
 	}
 	return nil
 }

@@ -90,7 +90,7 @@ func (v *pageRequest) addHandoffNote(h referral.Handoff, kind referral.NoteKind)
 		in.When, err = time.ParseInLocation("2006-01-02 15:04", typed, v.Zone)
 	}
 	if err != nil {
-		err = domain.Faulty(in.Check()...)
+		err = domain.JoinFieldErrors(in.Check()...)
 	} else if kind == referral.NoteArrived {
 		err = askIfSureOfArrival(f, h)
 	}
@@ -161,9 +161,9 @@ func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
 	case doubtOfArrival(h) == "" || f.Value("sure") != "":
 		return nil
 	case journey.FollowsReturn(h):
-		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because a return of the person is recorded"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "sure", Words: "must be ticked, because a return of the person is recorded"})
 	}
-	return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because the sender has recorded no departure"})
+	return domain.JoinFieldErrors(domain.FieldError{Field: "sure", Words: "must be ticked, because the sender has recorded no departure"})
 }
 
 // aboutCancelling says where the person is recorded, and what a cancellation leaves as it is. It is "" for any other step.

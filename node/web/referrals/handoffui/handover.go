@@ -170,7 +170,7 @@ func (v *pageRequest) checkHandover(f *ui.Form, h referral.Handoff, s stepLink) 
 	v.questionHandoverTime(f, h)
 	others := slices.Concat(v.readStep(f, s).Check(s.Act, h), domain.FieldErrors(askIfSureOfArrival(f, h)))
 	others = slices.DeleteFunc(others, func(x domain.FieldError) bool { return f.Fault(x.Field) != "" })
-	return domain.Faulty(slices.Concat(f.FieldErrors, others)...)
+	return domain.JoinFieldErrors(slices.Concat(f.FieldErrors, others)...)
 }
 
 // departureRecord is the sender's part of the handover record, from the departure or else from its plan. It may be nil.

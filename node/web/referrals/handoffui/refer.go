@@ -183,7 +183,7 @@ func (v *pageRequest) sendOffer(f *ui.Form) error {
 	if f.Bad() {
 		return v.showReferAgain(f)
 	}
-	err = domain.Faulty(v.offerFieldErrors(f, o)...) // before a consent is kept for nothing
+	err = domain.JoinFieldErrors(v.offerFieldErrors(f, o)...) // before a consent is kept for nothing
 	if err == nil {
 		err = caseparts.SaveSex(v.PageRequest, v.Cases, f)
 	}
@@ -252,7 +252,7 @@ func (v *pageRequest) consentHere(f *ui.Form, id domain.CaseID, to domain.BalaiC
 	f.Values.Set("basis", "")
 	err := consentparts.Record(v.PageRequest, v.Cases, f, id, to, v.T("refer.purpose"))
 	if errors.Is(err, domain.Forbidden) && !v.May(domain.Offer) {
-		err = domain.Faulty(domain.FieldError{
+		err = domain.JoinFieldErrors(domain.FieldError{
 			Field: "givenBy",
 			Words: "you cannot record a consent; ask the lead of the case to, or name another basis",
 		})

@@ -118,7 +118,7 @@ func (v *pageRequest) referOutside() error {
 	if f.Bad() {
 		return v.showOutsideForm(f)
 	}
-	err = domain.Faulty(ui.Read[referral.NewPartnerReferral](f).Check()...) // before a consent is kept for nobody
+	err = domain.JoinFieldErrors(ui.Read[referral.NewPartnerReferral](f).Check()...) // before a consent is kept for nobody
 	if err == nil {
 		err = v.consentHere(f, v.CaseID(), domain.BalaiCode(f.Value("partner")))
 	}

@@ -15,7 +15,7 @@ import (
 func (v *pageRequest) partnerCode() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
 
 func (v *pageRequest) addPartnerScan() error {
-	f, err := v.Form(), domain.Faulty(domain.FieldError{Field: "file", Words: "is missing"})
+	f, err := v.Form(), domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: "is missing"})
 	if v.Upload != nil {
 		_, err = v.Partners.AddScan(v.Ctx, v.By, v.partnerCode(), f.Trim("title"), v.Upload)
 	}

@@ -166,7 +166,7 @@ func (t Timeline) redateOpening(day domain.Day, steps []domain.HistoryEntry) err
 	return nil
 }
 
-var outOfOrder = domain.Faulty(domain.FieldError{
+var outOfOrder = domain.JoinFieldErrors(domain.FieldError{
 	Field: "day",
 	Words: "does not fit between what happened before it and after it",
 })

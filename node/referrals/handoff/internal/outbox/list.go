@@ -23,7 +23,7 @@ func (svc *Queue) Outbox(
 ) (page domain.Page[referral.Queued], err error) {
 	limit, err = paging.Limit(limit)
 	if err == nil && !slices.Contains([]string{"", Pending, Committed, Rejected, Undecided}, state) {
-		err = domain.Faulty(domain.FieldError{Field: "state", Words: "must be pending, committed, rejected or undecided"})
+		err = domain.JoinFieldErrors(domain.FieldError{Field: "state", Words: "must be pending, committed, rejected or undecided"})
 	}
 	before, bad := paging.NumberIn(cursor, math.MaxUint64)
 	if err = cmp.Or(err, bad); err != nil {

@@ -40,7 +40,7 @@ func CheckedDocuments(b *caseload.Bundle, from domain.BalaiCode, handle string) 
 		if b.Balai != from || b.Case.Handle != handle {
 			return nil, ErrContent
 		}
-		return b.Documents, domain.Faulty(b.Check()...)
+		return b.Documents, domain.JoinFieldErrors(b.Check()...)
 	}
 }
 

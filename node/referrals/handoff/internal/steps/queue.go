@@ -68,7 +68,7 @@ type request struct {
 
 // checkInput returns an Invalid error that names every field of the input that does not fit the step.
 func (req request) checkInput() error {
-	return domain.Faulty(req.input.Check(req.act.String(), req.rec.Handoff)...)
+	return domain.JoinFieldErrors(req.input.Check(req.act.String(), req.rec.Handoff)...)
 }
 
 // newRow returns the outbox row of the step, still without its body.
@@ -205,7 +205,7 @@ func (svc *Service) assignWorker(tx domain.Tx, by domain.Actor, rec record.Recor
 	if err != nil {
 		return err
 	}
-	if err := domain.Faulty(faults...); err != nil {
+	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return err
 	}
 	rec.Worker = worker
@@ -268,10 +268,10 @@ func (svc *Service) dayOfMove(req request, message record.Message) (domain.Day, 
 		return "", nil
 	}
 	if day > today {
-		return "", domain.Faulty(domain.FieldError{Field: "day", Words: "is in the future"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "day", Words: "is in the future"})
 	}
 	if day < domain.DayOf(req.rec.EarliestEvent().In(svc.cfg.Zone)) {
-		return "", domain.Faulty(domain.FieldError{Field: "day", Words: "is before the offer was made"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "day", Words: "is before the offer was made"})
 	}
 	return day, nil
 }

@@ -98,7 +98,7 @@ func checkQuery(f referral.HandoffQuery) error {
 	if f.Within < 0 || f.Within > 365 {
 		faults = append(faults, domain.FieldError{Field: "within", Words: "must be 1 to 365 days"})
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // List returns the handoffs that by may read, in the order of the query, with a glance of whom

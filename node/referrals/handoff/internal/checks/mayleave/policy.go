@@ -72,7 +72,7 @@ func (svc *Policy) ReleaseStep(tx domain.Tx, rec record.Record, a ledger.Act, wo
 		}
 		permit, err := svc.mayReply(tx, rec)
 		if errors.Is(err, domain.Forbidden) {
-			err = domain.Faulty(domain.FieldError{
+			err = domain.JoinFieldErrors(domain.FieldError{
 				Field: "text", Words: "must stay empty, because the person asked to restrict the use of their data",
 			})
 		}

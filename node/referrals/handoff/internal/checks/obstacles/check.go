@@ -145,7 +145,7 @@ func (svc *Checker) CheckTerms(o referral.NewOffer) (_ referral.NewOffer, err er
 		faults.Addf("answerIn", "must be a second to 90 days")
 	}
 	if len(faults) > 0 {
-		return o, domain.Faulty(faults...)
+		return o, domain.JoinFieldErrors(faults...)
 	}
 	return o, svc.checkDestination(o.To)
 }
@@ -261,7 +261,7 @@ func (svc *Checker) checkSummarySize(tx domain.Tx, o referral.NewOffer, c domain
 func (svc *Checker) checkOutside(tx domain.Tx, id domain.CaseID, o referral.NewPartnerReferral) error {
 	c, err1 := domain.CaseOf(tx, id)
 	to, err2 := partner.ForReferral(tx, o.Partner)
-	if err := cmp.Or(err1, err2, domain.Faulty(o.Check()...)); err != nil {
+	if err := cmp.Or(err1, err2, domain.JoinFieldErrors(o.Check()...)); err != nil {
 		return err
 	}
 	recipient := disclosure.Partner(svc.cfg.Balai, to.Code, to.Name, cmp.Or(o.Basis, domain.ByConsent))
@@ -286,7 +286,7 @@ func (svc *Checker) checkAnswer(tx domain.Tx, in referral.NewDraft) error {
 		return record.ErrLostThere
 	}
 	return cmp.Or(
-		domain.Faulty(in.Said.Check(in.Act, rec.Handoff)...),
+		domain.JoinFieldErrors(in.Said.Check(in.Act, rec.Handoff)...),
 		envelope.CheckPayloadSize(record.NewMessage(in.Act, in.Said.Text, in.Said.Form)),
 		svc.cfg.Disclosure.MayTake(tx, rec, act, domain.Visible(in.Said.Text) != ""),
 	)
@@ -316,16 +316,16 @@ func (svc *Checker) checkDestination(to domain.BalaiCode) error {
 		return membership.ErrCatchingUp
 	}
 	if isStranger {
-		return domain.Faulty(domain.FieldError{
+		return domain.JoinFieldErrors(domain.FieldError{
 			Field: "to",
 			Words: "is not a balai of this federation; the members stand on the page /pantau and in serasi member list",
 		})
 	}
 	if svc.cfg.HoldsNoCases != nil && svc.cfg.HoldsNoCases(to) {
-		return domain.Faulty(domain.FieldError{Field: "to", Words: "is a server that only relays and votes; it takes no cases"})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is a server that only relays and votes; it takes no cases"})
 	}
 	if m.Standing.Out() || m.Standing == ledger.Merged {
-		return domain.Faulty(domain.FieldError{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
+		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
 	}
 	if svc.cfg.Releases.Of(to) == peer.NeedsUpgrade {
 		return svc.cfg.Releases.Check(to)
@@ -338,7 +338,7 @@ func CheckReviewed(p referral.Draft) error {
 	for _, field := range p.Outdated {
 		faults.Addf(field, "may quote what the case no longer says; compare it with the case, and save it again")
 	}
-	return domain.Faulty(faults...)
+	return domain.JoinFieldErrors(faults...)
 }
 
 // checkSize refuses the file of a transfer that its destination could not take.

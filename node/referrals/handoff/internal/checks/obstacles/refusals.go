@@ -35,7 +35,7 @@ func (rs *Refusals) Add(field string, err error) error {
 
 func (rs *Refusals) Err() error {
 	if rs.first == nil {
-		return domain.Faulty(rs.fieldErrors...)
+		return domain.JoinFieldErrors(rs.fieldErrors...)
 	}
 	kind, words := domain.Explain(rs.first)
 	return kind.Detailed(words, rs.fieldErrors, nil)

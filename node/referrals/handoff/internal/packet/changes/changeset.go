@@ -57,7 +57,7 @@ func (s changeSet) check() error {
 	if !domain.IsID(s.Digest) || s.Death.Day != "" && !s.Death.Day.Valid() || hasTooManyGroups {
 		return packet.ErrMalformed
 	}
-	return domain.Faulty(s.Check()...)
+	return domain.JoinFieldErrors(s.Check()...)
 }
 
 // outgoing are the changes of a case for one balai.

@@ -142,7 +142,7 @@ func onlyFollowedSince(p referral.Draft, version uint64, in referral.NewDraft) b
 func (svc *Service) keepPrepared(
 	ctx context.Context, by domain.Actor, in referral.NewDraft, target func(*domain.GuardedTx) (referral.Draft, error),
 ) (referral.Draft, error) {
-	if err := domain.Faulty(in.Check(svc.cfg.Balai)...); err != nil {
+	if err := domain.JoinFieldErrors(in.Check(svc.cfg.Balai)...); err != nil {
 		return referral.Draft{}, err
 	}
 	if in.Offer != nil {
@@ -245,7 +245,7 @@ func (svc *Service) locatePrepared(tx domain.Tx, p *referral.Draft, in referral.
 	}
 	a, ok := ledger.ParseAct(in.Act)
 	if _, mine := permission.RightFor[a]; !ok || !mine {
-		return "", domain.Faulty(domain.FieldError{Field: "act", Words: "must be one of: " + strings.Join(actNames(), ", ")})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: "act", Words: "must be one of: " + strings.Join(actNames(), ", ")})
 	}
 	p.Case, p.To = rec.Case, rec.Other()
 	return rec.Held, nil
@@ -451,7 +451,7 @@ func (svc *Service) returnOrDropPrepared(
 				return domain.Conflict.Because("you prepared this yourself: change it, or drop it")
 			}
 			word := referral.Aside{By: by.User, Name: by.Name, At: svc.cfg.Records.Now(), Text: strings.TrimSpace(text)}
-			if err := domain.Faulty(word.Check()...); err != nil {
+			if err := domain.JoinFieldErrors(word.Check()...); err != nil {
 				return err
 			}
 			p.Talk = append(p.Talk, word)

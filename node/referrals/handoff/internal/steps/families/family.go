@@ -194,7 +194,7 @@ func (svc *Service) CheckSeparation(
 		f.Addf("separation", "this parts a child from their carer (case %s); keep them together, or state the reason",
 			strings.Join(numbers, ", "))
 	}
-	return parted, cmp.Or(err, domain.Faulty(f...))
+	return parted, cmp.Or(err, domain.JoinFieldErrors(f...))
 }
 
 // CheckPreparedSeparation asks the worker who proposes a step for the reason, and not the head who signs it.

@@ -177,12 +177,12 @@ func (s groupStep) begin(ctx context.Context, id string) error {
 		members, err = s.groupMembers(r, s.by, id)
 		return err
 	})
-	if err := cmp.Or(err, domain.Faulty(s.in.Check(s.phase)...), s.cfg.Replica.Writable()); err != nil {
+	if err := cmp.Or(err, domain.JoinFieldErrors(s.in.Check(s.phase)...), s.cfg.Replica.Writable()); err != nil {
 		return err
 	}
 	for _, p := range s.in.People {
 		if !slices.Contains(members, p.Handoff) {
-			return domain.Faulty(domain.FieldError{Field: referral.PersonField(p.Handoff), Words: "is not in this group"})
+			return domain.JoinFieldErrors(domain.FieldError{Field: referral.PersonField(p.Handoff), Words: "is not in this group"})
 		}
 		if err := s.cfg.Steps.WaitUntilPulled(ctx, p.Handoff); err != nil {
 			return err

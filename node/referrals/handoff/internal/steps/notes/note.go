@@ -70,7 +70,7 @@ func (svc *Service) CheckOwnNote(tx domain.Tx, rec record.Record, n referral.Han
 	case arrived && !n.SureOfTime && svc.isBeforePreviousStep(rec, n):
 		return journey.ErrBeforePreviousStep
 	}
-	return domain.Faulty(f...)
+	return domain.JoinFieldErrors(f...)
 }
 
 func (svc *Service) isBeforePreviousStep(rec record.Record, arrival referral.HandoffNote) bool {
