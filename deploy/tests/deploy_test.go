@@ -16,6 +16,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"serasi/node/server/settings"
+	"serasi/node/tests/nodetest/guidepage"
 )
 
 func read(t *testing.T, path string) []byte {
@@ -53,25 +54,22 @@ func tool(t *testing.T, dir, name string, args ...string) (out string, there boo
 	return string(b), true
 }
 
-// known are the metrics of a running node, with their labels. A test of package
-// node makes the list from one.
+// known are the series of the guide's page of metrics, with their labels. TestMetricsAreDocumented compares that page
+// with a running node.
 func known(t *testing.T) map[string][]string {
 	t.Helper()
 	out := map[string][]string{
 		"up": {"job"}, "process_resident_memory_bytes": nil, "go_memstats_heap_alloc_bytes": nil,
 	}
-	for line := range strings.Lines(string(read(t, "../node/cluster/health/metrics.txt"))) {
-		m := regexp.MustCompile(`^(\w+)(?:\{(.*?)\})? (\w+):`).FindStringSubmatch(line)
-		if m == nil {
-			t.Fatalf("no metric: %q", line)
-		}
-		var labels []string
-		if m[2] != "" {
-			labels = strings.Split(m[2], ",")
-		}
-		out[m[1]] = labels
-		if m[3] == "histogram" || m[3] == "summary" {
-			out[m[1]+"_bucket"], out[m[1]+"_sum"], out[m[1]+"_count"] = labels, labels, labels
+	for _, m := range guidepage.Metrics(t) {
+		switch m.Type {
+		case "histogram":
+			out[m.Name+"_bucket"] = slices.Concat(m.Labels, []string{"le"})
+			fallthrough
+		case "summary":
+			out[m.Name+"_sum"], out[m.Name+"_count"] = m.Labels, m.Labels
+		default:
+			out[m.Name] = m.Labels
 		}
 	}
 	return out
@@ -143,7 +141,9 @@ func TestEveryMetricNamedExists(t *testing.T) {
 			}
 		}
 	}
-	for _, wrong := range []string{"serasi_redy == 0", `rate(serasi_requests_total{code="500"}[5m])`, "serasi:nothing"} {
+	for _, wrong := range []string{
+		"serasi_redy == 0", `rate(serasi_requests_total{code="500"}[5m])`, "serasi:nothing", "raft_apply", "raft_commitTime_bucket",
+	} {
 		if len(strange(wrong, names)) == 0 {
 			t.Errorf("not noticed: %s", wrong)
 		}

@@ -11,7 +11,7 @@ import (
 )
 
 func ofBalai(name, help string, labels ...string) *prometheus.Desc {
-	return prometheus.NewDesc("serasi_balai_"+name, help, append([]string{"balai"}, labels...), nil)
+	return declare("serasi_balai_"+name, help, append([]string{"balai"}, labels...)...)
 }
 
 // Every node gives these for all balai, so that one Prometheus beside any node sees the federation.
@@ -19,26 +19,26 @@ var (
 	balaiInfo = ofBalai("info", "Name and program of a balai, and the newest signed release that it has fetched.", "name",
 		"version", "fetched")
 	balaiCondition     = ofBalai("condition", "1 for the condition of a balai: critical, warning, unknown, unstated, off or well.", "condition")
-	balaiFinding       = ofBalai("finding", "1 for each check that tells of a fault at a balai; 0, without a code, if none does.", "code", "severity")
+	balaiFinding       = ofBalai("finding", "1 for each check that reports a fault at a balai; 0, without a code, if none does.", "code", "severity")
 	balaiReady         = ofBalai("readiness", "1 if the whole readiness list of a balai holds, 0 if not; absent if that is not known.")
 	balaiEvent         = ofBalai("ledger_event", "Last event of the ledger that a balai is known to have.")
 	balaiLate          = ofBalai("handoffs_late", "Handoffs to a balai that are late by the ledger.")
-	balaiStated        = ofBalai("statement_age_seconds", "Since a balai signed its figures. They are absent while it is not heard.")
-	balaiBackup        = ofBalai("backup_age_seconds", "Since the newest backup of a balai; -1 if there is none.")
-	balaiProven        = ofBalai("backup_tested_age_seconds", "Since a balai last restored a backup for a test; -1 if never.")
-	balaiBackupPeers   = ofBalai("keepers", "Other balai that keep a whole copy of a balai.")
+	balaiStated        = ofBalai("statement_age_seconds", "Age of a balai's signed health statement. Its figures are absent while the balai is not heard.")
+	balaiBackup        = ofBalai("backup_age_seconds", "Age of the newest backup of a balai; -1 if there is none.")
+	balaiProven        = ofBalai("backup_tested_age_seconds", "Time since a balai last restored a backup for a test; -1 if never.")
+	balaiBackupPeers   = ofBalai("keepers", "Backup peers that have a whole copy of a balai.")
 	balaiBackupPeerLag = ofBalai("keeper_lag_seconds", "How long the backup peer that is furthest behind lacks what a balai wrote; 0 below a quarter of an hour.")
 	balaiDisk          = ofBalai("disk_used_ratio", "Share of the disk of a balai that is used; 1 while nothing is written.")
 	balaiClock         = ofBalai("clock_offset_seconds", "Seconds that the clock of a balai is ahead of the voters' median; 0 if not known.")
-	balaiQueue         = ofBalai("queue_oldest_seconds", "How long the oldest in the outbox or with the courier of a balai has waited; 0 below a quarter of an hour.", "queue")
-	balaiCertificate   = ofBalai("certificate_left_seconds", "Until the first certificate of a balai ends that somebody must renew; +Inf if there is none.")
+	balaiQueue         = ofBalai("queue_oldest_seconds", "How long a balai's oldest ledger command (outbox) or message (courier) has waited; 0 below a quarter of an hour.", "queue")
+	balaiCertificate   = ofBalai("certificate_left_seconds", "Time until a balai's first certificate expires that somebody must renew; +Inf if there is none.")
 )
 
-var votersOff = prometheus.NewDesc("serasi_raft_voters_off", "Voters that are off as their balai have declared.", nil, nil)
+var votersOff = declare("serasi_raft_voters_off", "Voters that are off as their balai have declared.")
 
-var incidentMember = prometheus.NewDesc("serasi_incident_member",
+var incidentMember = declare("serasi_incident_member",
 	"1 for each balai (member) of each cause. The label balai is its code, or several; 0, without labels, if there is no fault.",
-	[]string{"balai", "member", "code", "severity", "shared"}, nil)
+	"balai", "member", "code", "severity", "shared")
 
 func collectIncidents(all []HealthIncident, gauge func(*prometheus.Desc, float64, ...string)) {
 	if len(all) == 0 {

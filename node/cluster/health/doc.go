@@ -14,4 +14,4 @@
 // node hands it the facts of a moment.
 package health
 
-//go:generate go test -run ^TestHealthPageIsCurrent$ . -update
+//go:generate go test -run ^Test(Health|Metrics)PageIsCurrent$ . -update

@@ -1,7 +1,6 @@
 package health
 
 import (
-	"regexp"
 	"strings"
 	"sync"
 
@@ -9,43 +8,49 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// libraries are the figures of raft and of the gossip that are worth having,
-// under the names of those libraries with underscores. Times are milliseconds,
-// as they come. Each is also shown under its conventional name.
-// Everything else that the libraries tell is dropped, and with it
-// every label, for those name peers.
+// libraries lists what a node exports of the metrics of Raft and memberlist. All others are dropped, and so are all
+// labels, because they name peers. Six keep the library's name and its milliseconds, because installed dashboards use them.
 var libraries = []struct {
+	key  string // the library's own name, with underscores
 	name string
 	kind tallyKind
 	help string
 }{
-	{"raft_apply", growing, "Entries that this node proposed as leader."},
-	{"raft_barrier", growing, "Waits of the leader until all before is applied."},
-	{"raft_candidate_electSelf", sampled, "Milliseconds to ask for votes."},
-	{"raft_commitTime", sampled, "Milliseconds from an entry's dispatch by the leader to its commit."},
-	{"raft_fsm_apply", sampled, "Milliseconds to apply an entry."},
-	{"raft_fsm_enqueue", sampled, "Milliseconds until the state machine takes entries; it is behind if this grows."},
-	{"raft_leader_dispatchLog", sampled, "Milliseconds in which the leader writes entries to its disk."},
-	{"raft_leader_lastContact", sampled, "Milliseconds since the leader last reached a majority, as it checks its lease."},
-	{"raft_leader_oldestLogAge", standing, "Milliseconds since the oldest entry of the log: a node away for longer needs a snapshot."},
-	{"raft_restore", growing, "Snapshots taken from others."},
-	{"raft_rpc_appendEntries", sampled, "Milliseconds to take entries from the leader."},
-	{"raft_rpc_appendEntries_storeLogs", sampled, "Of these, to write them to the disk."},
-	{"raft_rpc_installSnapshot", sampled, "Milliseconds to take a snapshot from the leader."},
-	{"raft_snapshot_persist", sampled, "Milliseconds to write a snapshot."},
-	{"raft_state_candidate", growing, "Times this node stood for election."},
-	{"raft_state_follower", growing, "Times this node began to follow."},
-	{"raft_state_leader", growing, "Times this node began to lead."},
-	{"raft_transition_heartbeat_timeout", growing, "Times the leader was not heard for too long."},
-	{"raft_transition_leader_lease_timeout", growing, "Times this node stopped to lead because it reached no majority."},
-	{"memberlist_degraded_probe", growing, "Probes made while this node took itself for slow."},
-	{"memberlist_gossip", sampled, "Milliseconds of a round of gossip."},
-	{"memberlist_health_score", standing, "0 if this node finds itself quick; grows while its own probes come late."},
-	{"memberlist_msg_alive", growing, "Reports that a node is there, as told to this one."},
-	{"memberlist_msg_dead", growing, "Reports that a node is gone."},
-	{"memberlist_msg_suspect", growing, "Reports that a node may be gone."},
-	{"memberlist_probeNode", sampled, "Milliseconds of a probe of another node."},
-	{"memberlist_pushPullNode", sampled, "Milliseconds of a full exchange with another node."},
+	{"raft_apply", "serasi_raft_apply_total", growing, "Entries that this node proposed as leader."},
+	{"raft_barrier", "serasi_raft_barrier_total", growing, "Times this node, as leader, waited until all earlier entries were applied."},
+	{"raft_candidate_electSelf", "serasi_raft_candidate_elect_self_seconds", sampled, "Time to ask for votes."},
+	{"raft_commitTime", "raft_commitTime", sampled, "Milliseconds from an entry's dispatch by the leader to its commit."},
+	{"raft_fsm_apply", "serasi_raft_fsm_apply_seconds", sampled, "Time to apply an entry."},
+	{"raft_fsm_enqueue", "serasi_raft_fsm_enqueue_seconds", sampled,
+		"Time until the state machine takes entries. If this grows, it is behind."},
+	{"raft_leader_dispatchLog", "serasi_raft_leader_dispatch_log_seconds", sampled, "Time in which the leader writes entries to its disk."},
+	{"raft_leader_lastContact", "serasi_raft_leader_last_contact_seconds", sampled,
+		"Time since the leader last reached a voter, as it checks its lease."},
+	{"raft_leader_oldestLogAge", "serasi_raft_leader_oldest_log_age_seconds", standing,
+		"Age of the oldest entry of the Raft log. A node that was away for longer needs a snapshot."},
+	{"raft_restore", "serasi_raft_restore_total", growing, "Snapshots that this node was told to restore from outside Raft."},
+	{"raft_rpc_appendEntries", "serasi_raft_rpc_append_entries_seconds", sampled, "Time to take entries from the leader."},
+	{"raft_rpc_appendEntries_storeLogs", "raft_rpc_appendEntries_storeLogs", sampled,
+		"Milliseconds to write the leader's entries to this node's disk."},
+	{"raft_rpc_installSnapshot", "serasi_raft_rpc_install_snapshot_seconds", sampled, "Time to take a snapshot from the leader."},
+	{"raft_snapshot_persist", "serasi_raft_snapshot_persist_seconds", sampled, "Time to write a snapshot."},
+	{"raft_state_candidate", "serasi_raft_state_candidate_total", growing, "Times this node stood for election."},
+	{"raft_state_follower", "serasi_raft_state_follower_total", growing, "Times this node began to follow."},
+	{"raft_state_leader", "serasi_raft_state_leader_total", growing, "Times this node began to lead."},
+	{"raft_transition_heartbeat_timeout", "raft_transition_heartbeat_timeout", growing, "Times the leader was not heard for too long."},
+	{"raft_transition_leader_lease_timeout", "raft_transition_leader_lease_timeout", growing,
+		"Times this node stopped leading because it reached no majority."},
+	{"memberlist_degraded_probe", "serasi_memberlist_degraded_probe_total", growing,
+		"Probes that this node made while it considered itself slow."},
+	{"memberlist_gossip", "serasi_memberlist_gossip_seconds", sampled, "Time of a round of gossip."},
+	{"memberlist_health_score", "memberlist_health_score", standing,
+		"0 if this node's probes are answered in time. It grows while they are late."},
+	{"memberlist_msg_alive", "serasi_memberlist_msg_alive_total", growing, "Reports to this node that a member is alive."},
+	{"memberlist_msg_dead", "serasi_memberlist_msg_dead_total", growing, "Reports to this node that a member is gone."},
+	{"memberlist_msg_suspect", "memberlist_msg_suspect", growing, "Reports to this node that a member may be gone."},
+	{"memberlist_probeNode", "serasi_memberlist_probe_node_seconds", sampled, "Time of a probe of another node."},
+	{"memberlist_pushPullNode", "serasi_memberlist_push_pull_node_seconds", sampled,
+		"Time of a full exchange of gossip with another node."},
 }
 
 type tallyKind int
@@ -58,11 +63,9 @@ const (
 
 // A tally is one figure of a library.
 type tally struct {
-	desc *prometheus.Desc
-	kind tallyKind
-
-	conventional *prometheus.Desc
-	scale        float64 // from the unit of desc to that of conventional
+	desc  *prometheus.Desc
+	kind  tallyKind
+	scale float64 // from the library's unit to the exported one
 
 	mu    sync.Mutex // guards what follows
 	sum   float64
@@ -73,18 +76,21 @@ type tally struct {
 // nodes that share a process share their figures.
 type librarySink map[string]*tally
 
-// processSink is the listener of this process, from the first meter on.
-var processSink = sync.OnceValue(func() librarySink {
+func newLibrarySink() librarySink {
 	l := librarySink{}
 	for _, x := range libraries {
-		name, scale := conventional(x.name, x.kind, x.help)
-		l[x.name] = &tally{
-			kind:         x.kind,
-			desc:         prometheus.NewDesc(x.name, x.help, nil, nil),
-			conventional: prometheus.NewDesc(name, strings.Replace(x.help, "Milliseconds", "Seconds", 1), nil, nil),
-			scale:        scale,
+		scale := 1.0
+		if strings.HasSuffix(x.name, "_seconds") {
+			scale = 1e-3 // the libraries report milliseconds
 		}
+		l[x.key] = &tally{desc: prometheus.NewDesc(x.name, x.help, nil, nil), kind: x.kind, scale: scale}
 	}
+	return l
+}
+
+// processSink is the listener of this process, from the first meter on.
+var processSink = sync.OnceValue(func() librarySink {
+	l := newLibrarySink()
 	conf := metrics.DefaultConfig("")
 	conf.EnableHostname, conf.EnableRuntimeMetrics, conf.EnableHostnameLabel = false, false, false
 	if _, err := metrics.NewGlobal(conf, l); err != nil {
@@ -92,20 +98,6 @@ var processSink = sync.OnceValue(func() librarySink {
 	}
 	return l
 })
-
-var capitalLetter = regexp.MustCompile(`[A-Z]`)
-
-// conventional names a figure as Prometheus wants it: in lower case, with _total or its base unit.
-func conventional(name string, kind tallyKind, help string) (_ string, scale float64) {
-	name = "serasi_" + strings.ToLower(capitalLetter.ReplaceAllString(name, "_$0"))
-	switch {
-	case kind == growing:
-		return name + "_total", 1
-	case kind == sampled, strings.HasPrefix(help, "Milliseconds"):
-		return name + "_seconds", 1e-3
-	}
-	return name, 1
-}
 
 func (l librarySink) hear(kind tallyKind, key []string, v float32) {
 	t := l[strings.Join(key, "_")]
@@ -149,7 +141,6 @@ func (l librarySink) AddSampleWithLabels(key []string, v float32, _ []metrics.La
 func (l librarySink) Describe(out chan<- *prometheus.Desc) {
 	for _, t := range l {
 		out <- t.desc
-		out <- t.conventional
 	}
 }
 
@@ -159,8 +150,7 @@ func (l librarySink) Collect(out chan<- prometheus.Metric) {
 		t.mu.Lock()
 		sum, count := t.sum, t.count
 		t.mu.Unlock()
-		out <- t.kind.metric(t.desc, sum, count)
-		out <- t.kind.metric(t.conventional, sum*t.scale, count)
+		out <- t.kind.metric(t.desc, sum*t.scale, count)
 	}
 }
 

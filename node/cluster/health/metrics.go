@@ -37,8 +37,7 @@ type Traffic struct {
 // Metric names one figure of a node. What ends in _total only grows.
 type Metric string
 
-// The figures. Names and meanings are documented by their help text; they are
-// only ever added.
+// The figures. Their help texts also make up deploy/guide/reference/metrics.md.
 const (
 	Ready          Metric = "serasi_ready"
 	AloneDays      Metric = "serasi_alone_days"
@@ -94,55 +93,55 @@ const (
 )
 
 var help = map[Metric]string{
-	Ready:          "1 if the node serves people and, if it is a member, follows the ledger.",
-	AloneDays:      "Days that this node can work without all others.",
-	AloneSeconds:   "How long this node can work without all others.",
+	Ready:          "1 if the node serves staff and, if it is a member, follows the ledger.",
+	AloneDays:      "Days that this node can work without any other member.",
+	AloneSeconds:   "The same as serasi_alone_days, in seconds.",
 	LedgerEvent:    "Number of the last event of the ledger on disk here.",
 	LedgerLag:      "Entries known to be committed and not yet applied here.",
 	LedgerUnread:   "Events of the ledger whose effects are not yet in node.db.",
 	LedgerHalted:   "1 if the ledger is no longer followed here.",
-	LedgerDiverged: "1 if most voters tell another history than this node.",
+	LedgerDiverged: "1 if most voters have another history than this node.",
 	LedgerMembers:  "Active members of the federation by the ledger.",
-	CommitP99:      "From proposal to answer at the leader, 99th percentile of late.",
+	CommitP99:      "Time from a proposal to its answer at the leader, as the recent 99th percentile.",
 	CustodyCases:   "Cases for which this balai is responsible by the ledger.",
 	RaftLeader:     "1 if this node leads.",
 	RaftHasLeader:  "1 if this node knows who leads.",
-	RaftTerm:       "Term of the group as known here.",
+	RaftTerm:       "The Raft term that this node knows.",
 	RaftApplied:    "Last entry of the replicated log applied here.",
 	RaftCommit:     "Last entry known to be committed.",
 	RaftSnapshot:   "Last entry in the newest snapshot here.",
-	RaftContact:    "Since the leader was heard; 0 at the leader, -1 if never.",
-	RaftVoters:     "Voters of the group.",
+	RaftContact:    "Time since the leader was heard; 0 at the leader, -1 if never.",
+	RaftVoters:     "Voters of the ledger.",
 	RaftReachable:  "Voters heard lately, this node included.",
 	RaftQuorum:     "1 if a majority of the voters was heard lately.",
 	RaftElections:  "Changes of the term within the last hour.",
-	FsyncP99:       "Appending to the replicated log on disk, 99th percentile of late.",
-	GossipAlive:    "Other members that gossip holds for alive.",
+	FsyncP99:       "Time to append to the Raft log on disk, as the recent 99th percentile.",
+	GossipAlive:    "Other members that are alive according to gossip.",
 	OutboxPending:  "Commands of this node that the ledger has not answered.",
-	OutboxAge:      "Age of the oldest of them.",
+	OutboxAge:      "Age of the oldest command that the ledger has not answered.",
 	OutboxHeld:     "Commands from before a restore that a person must decide about.",
 	CourierAge:     "How long the oldest order, request, list or note for another balai has waited.",
 	AnswersOverdue: "Offers to this balai, unanswered for two working days.",
-	Packets:        "Packets on their way to this node.",
-	PacketAge:      "Since the oldest of them was accepted.",
+	Packets:        "Case files on their way to this node.",
+	PacketAge:      "Time since the acceptance of the oldest transfer whose case file is still on its way.",
 	SealKeyAge:     "Age of the sealing key in force.",
 	Approvals:      "Balai that asked to join and are not answered.",
-	BackupAge:      "Since the newest backup; -1 if there is none.",
-	BackupProven:   "Since a backup was last restored for a test; -1 if never.",
+	BackupAge:      "Age of the newest backup; -1 if there is none.",
+	BackupProven:   "Time since a backup was last restored for a test; -1 if never.",
 	StoreBytes:     "Size of node.db.",
-	StoreFree:      "Of these, bytes in no use.",
+	StoreFree:      "Unused bytes in node.db.",
 	StoreCommits:   "Commits of node.db since the start.",
-	StoreUpdates:   "Transactions in these commits.",
+	StoreUpdates:   "Transactions in the commits of node.db since the start.",
 	StoreCompacted: "Times node.db was rewritten since the start.",
-	StoreCommitP99: "Commits of node.db, 99th percentile of late.",
+	StoreCommitP99: "Time to commit to node.db, as the recent 99th percentile.",
 	StoreStopped:   "1 if node.db stopped after a failed write.",
-	StoreDamaged:   "Places of node.db that do not open.",
-	KeyEpoch:       "Epoch of the key of all data keys.",
+	StoreDamaged:   "Places in node.db that cannot be read.",
+	KeyEpoch:       "Epoch of the key that encrypts all data keys.",
 	DiskFree:       "Bytes free on the disk of the data folder.",
-	DiskTotal:      "Size of that disk.",
+	DiskTotal:      "Size of the disk of the data folder.",
 	DiskWritten:    "Bytes that this process caused to be written.",
 	ClockOffset:    "Seconds this clock is ahead of the voters' median.",
-	Starts:         "Starts of the node within the last hour, this one included, without those that ended as people wanted.",
+	Starts:         "Starts of the node within the last hour, this one included. Runs that were stopped on purpose do not count.",
 	AuditLines:     "Lines of the audit trail.",
 	Indexed:        "Cases in the search index, apart from confidential ones.",
 }
@@ -174,7 +173,7 @@ func NewMeter() *Meter {
 			Buckets: []float64{.005, .02, .05, .1, .25, .5, 1, 2.5, 10},
 		}, []string{"door"}),
 		bytes: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "serasi_served_bytes_total", Help: "Bytes of answers before they are packed.",
+			Name: "serasi_served_bytes_total", Help: "Bytes of answers before compression.",
 		}, []string{"door"}),
 		signIns: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "serasi_sign_ins_total", Help: "Tries to sign in, by outcome: good, refused or throttled.",
@@ -216,22 +215,37 @@ func (m *Meter) Handler(read func() Reading) http.Handler {
 // reader collects one reading a scrape.
 type reader func() Reading
 
+// A declaration describes a metric that a scrape has only if the reading has a value for it.
+type declaration struct {
+	name, help string
+	labels     []string
+}
+
+// declarations lets the guide's page of metrics list those too that a new or idle node does not export yet.
+var declarations []declaration
+
+// declare is for the initializers of package variables only.
+func declare(name, help string, labels ...string) *prometheus.Desc {
+	declarations = append(declarations, declaration{name, help, labels})
+	return prometheus.NewDesc(name, help, labels, nil)
+}
+
 var (
-	build    = prometheus.NewDesc("serasi_build_info", "Version of the program.", []string{"version"}, nil)
-	faulty   = prometheus.NewDesc("serasi_health_check", "1 if the check tells of a cause now, by its code and severity.", []string{"code", "severity"}, nil)
-	prepared = prometheus.NewDesc("serasi_readiness_item", "1 for the state of each item of the readiness list.", []string{"item", "state"}, nil)
-	state    = prometheus.NewDesc("serasi_health_state", "1 for the state in which the node finds itself.", []string{"state"}, nil)
-	peerAge  = prometheus.NewDesc("serasi_peer_heard_seconds", "Since a balai was last heard; -1 if never.", []string{"balai", "voter"}, nil)
-	peerLamp = prometheus.NewDesc("serasi_peer_state", "1 for the state in which this node holds a balai.", []string{"balai", "state"}, nil)
-	peerTrip = prometheus.NewDesc("serasi_peer_round_trip_seconds", "To a balai's node and back; absent while unknown.", []string{"balai"}, nil)
-	peerSays = prometheus.NewDesc("serasi_peer_finding", "1 for each check by which a balai reports a critical fault; 0, without a code, if it reports none.", []string{"balai", "code"}, nil)
-	carried  = prometheus.NewDesc("serasi_carried_bytes_total",
-		"Bytes that this node passed on to and from a balai as a relay.", []string{"balai"}, nil)
-	relays   = prometheus.NewDesc("serasi_carriers", "Members that relay for this node; 0 if it is dialled, or nobody does.", nil, nil)
-	cases    = prometheus.NewDesc("serasi_cases", "Cases by state, apart from confidential ones.", []string{"state"}, nil)
-	handoffs = prometheus.NewDesc("serasi_handoffs_open", "Open handoffs of this balai, by box (in or out) and stage.", []string{"box", "stage"}, nil)
-	bytes    = prometheus.NewDesc("serasi_port_bytes_total", "Bytes between balai.", []string{"protocol", "direction"}, nil)
-	refusals = prometheus.NewDesc("serasi_port_refused_total", "Handshakes refused.", []string{"reason"}, nil)
+	build    = declare("serasi_build_info", "Version of the program.", "version")
+	faulty   = declare("serasi_health_check", "1 if this node now has a finding with that code and severity.", "code", "severity")
+	prepared = declare("serasi_readiness_item", "1 for the state of each item of the readiness list.", "item", "state")
+	state    = declare("serasi_health_state", "1 for this node's own state of health.", "state")
+	peerAge  = declare("serasi_peer_heard_seconds", "Time since a balai was last heard; -1 if never.", "balai", "voter")
+	peerLamp = declare("serasi_peer_state", "1 for a balai's state of health as this node sees it.", "balai", "state")
+	peerTrip = declare("serasi_peer_round_trip_seconds", "Round-trip time to a balai's node; absent while unknown.", "balai")
+	peerSays = declare("serasi_peer_finding", "1 for each check by which a balai reports a critical fault; 0, without a code, if it reports none.", "balai", "code")
+	carried  = declare("serasi_carried_bytes_total",
+		"Bytes that this node passed on to and from a balai as a relay.", "balai")
+	relays   = declare("serasi_carriers", "Members that relay for this node; 0 if it is dialled, or nobody does.")
+	cases    = declare("serasi_cases", "Cases by state, apart from confidential ones.", "state")
+	handoffs = declare("serasi_handoffs_open", "Open handoffs of this balai, by box (in or out) and stage.", "box", "stage")
+	bytes    = declare("serasi_port_bytes_total", "Bytes on the port between balai.", "protocol", "direction")
+	refusals = declare("serasi_port_refused_total", "Handshakes that the port between balai has refused.", "reason")
 )
 
 // Describe implements prometheus.Collector. It sends nothing, which makes the

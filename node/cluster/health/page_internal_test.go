@@ -14,7 +14,7 @@ import (
 	"serasi/node/tests/nodetest/guidepage"
 )
 
-var update = stdflag.Bool("update", false, "rewrite deploy/guide/reference/health-codes.md")
+var update = stdflag.Bool("update", false, "rewrite health-codes.md and metrics.md in deploy/guide/reference")
 
 // The template gives each code's meaning, and the checks give all other columns. It must list each code exactly once.
 func TestHealthPageIsCurrent(t *testing.T) {

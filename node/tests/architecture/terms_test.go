@@ -76,7 +76,7 @@ func TestErrorsAndFindingsUseTheUsualTerms(t *testing.T) {
 
 // The page of settings also has their help texts.
 func TestReferencePagesUseTheUsualTerms(t *testing.T) {
-	for _, page := range []string{"reference/settings.md", "reference/health-codes.md", "reference/limits.md"} {
+	for _, page := range []string{"reference/settings.md", "reference/health-codes.md", "reference/limits.md", "reference/metrics.md"} {
 		raw, err := os.ReadFile(filepath.Join(top, "deploy", "guide", page))
 		if err != nil {
 			t.Fatal(err)

@@ -1,19 +1,17 @@
 package integration_test
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/guidepage"
 	"serasi/node/tests/nodetest/virtual"
 )
 
-// TestMetricsAreDocumented compares what running nodes tell Prometheus with the
-// list that rules and dashboards are checked against. Names are only ever added:
-// set SERASI_METRICS=write to write the list anew.
+// A running node exports exactly the metrics of the guide's page, against which the alert rules and the dashboard are checked.
 func TestMetricsAreDocumented(t *testing.T) { virtual.Test(t, testMetricsAreDocumented) }
 
 func testMetricsAreDocumented(t *testing.T) {
@@ -25,42 +23,47 @@ func testMetricsAreDocumented(t *testing.T) {
 		page = string(b.Page("/metrics"))
 		return strings.Contains(page, "serasi_handoffs_open{") && strings.Contains(page, "serasi_peer_round_trip_seconds{")
 	})
-	names := map[string]bool{}
-	var list []string
-	for _, m := range regexp.MustCompile(`(?m)^# HELP ((?:serasi|raft|memberlist)_\w+) (.*)\n# TYPE \S+ (\w+)$`).FindAllStringSubmatch(page, -1) {
-		labels := ""
-		if l := regexp.MustCompile(`(?m)^` + m[1] + `(?:_bucket)?(\{[^}]*\})`).FindStringSubmatch(page); l != nil {
-			labels = regexp.MustCompile(`="[^"]*"`).ReplaceAllString(l[1], "")
+	exported := exportedMetrics(page)
+	for _, want := range guidepage.Metrics(t) {
+		if got, isExported := exported[want.Name]; !isExported {
+			t.Errorf("the node does not export %s", want.Name)
+		} else if got.Row() != want.Row() {
+			t.Errorf("the node exports\n%s\nand metrics.md says\n%s", got.Row(), want.Row())
 		}
-		names[m[1]] = true
-		list = append(list, m[1]+labels+" "+m[3]+": "+m[2])
+		delete(exported, want.Name)
 	}
-	slices.Sort(list)
-	const file = "../../cluster/health/metrics.txt"
-	text := strings.Join(list, "\n") + "\n"
-	if os.Getenv("SERASI_METRICS") == "write" {
-		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
+	for name := range exported {
+		if !guidepage.IsRuntimeMetric(name) {
+			t.Errorf("metrics.md lacks %s", name)
 		}
 	}
-	want, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
+	ofLibraries := []string{
+		"serasi_raft_apply_total", "raft_commitTime_count", "serasi_memberlist_msg_alive_total", "go_memstats_heap_alloc_bytes",
 	}
-	if text != string(want) {
-		t.Errorf("the metrics of a node are not those of %s:\n%s", file, text)
-	}
-	for _, name := range []string{"serasi_ready", "serasi_health_check", "serasi_port_bytes_total", "serasi_sign_ins_total", "serasi_requests_total"} {
-		if !names[name] {
-			t.Errorf("%s is missing", name)
-		}
-	}
-	for _, name := range []string{"raft_apply", "raft_commitTime_count", "memberlist_msg_alive"} { // the metrics of libraries are there, too
+	for _, name := range ofLibraries {
 		if !regexp.MustCompile(`(?m)^` + name + ` [1-9]`).MatchString(page) {
-			t.Errorf("%s stands at nothing", name)
+			t.Errorf("%s is missing or zero", name)
 		}
 	}
 	if leaks := nodetest.Leaks([]byte(page), "Contoh", "kata sandi"); len(leaks) > 0 {
 		t.Errorf("the metrics name %v", leaks)
 	}
+}
+
+// exportedMetrics reads a scrape. It takes the labels of a metric from its first series.
+func exportedMetrics(page string) map[string]guidepage.Metric {
+	family := regexp.MustCompile(`(?m)^# HELP (\w+) (.*)\n# TYPE \w+ (\w+)\n(.*)$`)
+	label := regexp.MustCompile(`(\w+)="[^"]*"`)
+	all := map[string]guidepage.Metric{}
+	for _, found := range family.FindAllStringSubmatch(page, -1) {
+		m := guidepage.Metric{Name: found[1], Help: found[2], Type: found[3]}
+		for _, pair := range label.FindAllStringSubmatch(found[4], -1) {
+			if pair[1] != "le" {
+				m.Labels = append(m.Labels, pair[1])
+			}
+		}
+		slices.Sort(m.Labels)
+		all[m.Name] = m
+	}
+	return all
 }
