@@ -59,15 +59,30 @@ func TestScreenshots(t *testing.T) {
 	}
 	p := openAt(t, demo.startPage)
 	p.width(1280)
-	p.visit("/")
-	p.hit("document.querySelector('[data-leader] button')", "the leader's power button")
-	p.awaitWords("was elected leader")
-	p.awaitWords("The others noticed")
+	p.visit("/?lang=en")
+	p.replaceTheLeader()
 	for lang, name := range map[string]string{"id": "00-demo", "en": "00-demo.en"} {
 		p.visit("/?lang=" + lang)
 		p.hit("document.querySelector('h1')", "a place where the pointer changes nothing")
+		p.waitFor("a first story that can be started",
+			"!!document.querySelector('.tours ol').querySelector('li:first-child button.main[name=as]:enabled')")
 		p.savePicture(dir, name)
 	}
+}
+
+// replaceTheLeader puts an election into the start page's list of events. It switches the former leader on again,
+// because the first story needs that server if it is Magelang's or Gowa's.
+func (p *tab) replaceTheLeader() {
+	p.t.Helper()
+	const leadersButton = "document.querySelector('#servers [data-leader] button')"
+	p.waitFor("a leader", "!!"+leadersButton)
+	p.hit(leadersButton, "the leader's power button")
+	p.awaitWords("The others noticed")
+	p.waitFor("another leader", "!!"+leadersButton)
+	p.awaitWords("was elected leader")
+	p.hit("document.querySelector('#servers [data-power=off] button')", "the former leader's power button")
+	p.awaitWords("is connected again")
+	p.waitFor("four followers", "document.querySelector('#servers').textContent.match(/Follower/g)?.length === 4")
 }
 
 func (p *tab) savePicture(dir, name string) {
