@@ -104,6 +104,10 @@ func (s *Service) Motion(ctx context.Context, by domain.Actor, m membership.Matt
 }
 
 // Sign hands in one officer's signature on any matter. The matter takes effect once it has enough signatures.
+//
+// Unlike SignVerdict, it asks for no step-up, not even for a sanction. The authority is the officer's signature, which
+// the caller can neither make nor change, and which the admin of any other balai could hand in as well. The threat model
+// promises this to scripts, whose tokens need not have the scope for a step-up.
 func (s *Service) Sign(ctx context.Context, by domain.Actor, m membership.Matter, sig membership.Signature) (membership.Decision, error) {
 	if err := s.cfg.Allow(ctx, by, domain.ManageNode); err != nil {
 		return membership.Decision{}, err
