@@ -13,7 +13,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -27,17 +26,17 @@ type source struct {
 	info                  *types.Info
 }
 
-// tested returns the package whose tests judge the mutants of s. A part of a feature, under node/NAME/internal,
+// tested returns the package whose tests judge the mutants of s. A part of a feature, under node/LAYER/NAME/internal,
 // is tested through that feature. The tests of privacy lie in access, whose accounts and restores they need.
 func (s *source) tested() (importPath, dir string) {
 	if node, isPrivacy := strings.CutSuffix(s.importPath, "/cases/privacy"); isPrivacy {
 		return node + "/platform/access", filepath.Join(s.dir, "..", "..", "platform", "access")
 	}
 	feature, part, isPart := strings.Cut(s.importPath, "/internal/")
-	if !isPart || path.Base(path.Dir(feature)) != "node" {
+	if !isPart || !strings.Contains(feature, "/node/") {
 		return s.importPath, s.dir
 	}
-	return feature, strings.TrimSuffix(s.dir, filepath.Join("internal", part))
+	return feature, filepath.Clean(strings.TrimSuffix(s.dir, filepath.Join("internal", part)))
 }
 
 func (s *source) functions(yield func(*ast.FuncDecl) bool) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"maps"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +19,27 @@ func TestEachKindOfGuardIsFoundAndJudged(t *testing.T) {
 	want, err := os.ReadFile("testdata/report.txt")
 	if err != nil || !bytes.Equal(report.Bytes(), want) {
 		t.Errorf("the report is\n%s\nwant\n%s\n%v", &report, want, err)
+	}
+}
+
+func TestAPartOfAFeatureIsJudgedByTheTestsOfTheFeature(t *testing.T) {
+	const root = "../../.."
+	for mutated, want := range map[string]string{
+		"node/referrals/handoff":                         "node/referrals/handoff",
+		"node/referrals/handoff/internal/outbox":         "node/referrals/handoff",
+		"node/referrals/handoff/internal/packet/inbound": "node/referrals/handoff",
+		"node/cases/caseload/internal/casewrite":         "node/cases/caseload",
+		"node/cases/privacy":                             "node/platform/access",
+		"replication/internal/fsm":                       "replication/internal/fsm",
+	} {
+		src := source{importPath: "serasi/" + mutated, dir: filepath.Join(root, mutated)}
+		if _, err := os.Stat(src.dir); err != nil {
+			t.Errorf("%s has moved, so tested may no longer know the layout: %v", mutated, err)
+		}
+		importPath, dir := src.tested()
+		if importPath != "serasi/"+want || dir != filepath.Join(root, want) {
+			t.Errorf("%s is judged by the tests of %s in %s, want those of %s", mutated, importPath, dir, want)
+		}
 	}
 }
 
