@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -13,14 +14,8 @@ import (
 // This finds each quotation in the source. It does not show that the named step prints it.
 func TestEachDisasterHasStepsAndQuotesTheProgram(t *testing.T) {
 	source := messageSource(t)
-	heading := regexp.MustCompile(`(?m)^##+ `)
 	quotation := regexp.MustCompile(`"([^"\n]+)"`)
-	for _, page := range []string{"guide/manual/recovery.md", "guide/manual/recovery.id.md"} {
-		text, err := os.ReadFile(page)
-		if err != nil {
-			t.Fatal(err)
-		}
-		procedures := heading.Split(string(text), -1)[1:]
+	for page, procedures := range disasterProcedures(t) {
 		if len(procedures) == 0 {
 			t.Errorf("%s has no procedures", page)
 		}
@@ -39,7 +34,45 @@ func TestEachDisasterHasStepsAndQuotesTheProgram(t *testing.T) {
 	}
 }
 
-// These pages have the procedures for a lost password, a locked-out admin and a lost key.
+// disastersOnOtherPages are the titles of the procedures that stand among everyday tasks, outside the page on recovery.
+var disastersOnOtherPages = map[string][]string{
+	"accounts.md": {
+		"Somebody forgot a password, or leaves",
+		"The only IT admin is locked out",
+		"An IT admin leaves",
+		"The only head is locked out or gone",
+	},
+	"accounts.id.md": {
+		"Seseorang lupa sandi, atau petugas keluar",
+		"Satu-satunya admin IT tidak dapat masuk",
+		"Admin IT berhenti",
+		"Satu-satunya kepala balai tidak dapat masuk atau sudah tiada",
+	},
+	"federation.md":    {"A balai is gone for ever", "A federation officer or their key is lost"},
+	"federation.id.md": {"Sebuah balai hilang untuk selamanya", "Admin pusat atau kuncinya hilang"},
+}
+
+// disasterProcedures returns, for each page of the manual, its sections about a disaster. Each begins with its title.
+func disasterProcedures(t *testing.T) map[string][]string {
+	t.Helper()
+	heading := regexp.MustCompile(`(?m)^##+ `)
+	sectionsOf := func(page string) []string { return heading.Split(readPage(t, "guide/manual/"+page), -1)[1:] }
+	procedures := map[string][]string{"recovery.md": sectionsOf("recovery.md"), "recovery.id.md": sectionsOf("recovery.id.md")}
+	for page, titles := range disastersOnOtherPages {
+		sections := sectionsOf(page)
+		for _, title := range titles {
+			i := slices.IndexFunc(sections, func(section string) bool { return strings.HasPrefix(section, title+"\n") })
+			if i < 0 {
+				t.Errorf("%s has no procedure %q", page, title)
+				continue
+			}
+			procedures[page] = append(procedures[page], sections[i])
+		}
+	}
+	return procedures
+}
+
+// These pages may also quote the program outside their procedures for a disaster.
 func TestThePagesOnAccountsAndOfficersQuoteTheProgram(t *testing.T) {
 	source := messageSource(t)
 	commands := regexp.MustCompile("(?s)```.*?```")
