@@ -64,7 +64,8 @@ func parseStatement(b []byte) (Statement, error) {
 	e := Statement{Owner: r.Short(), Version: r.Uint64()}
 	e.Body = r.Take(int(r.Uint32()))
 	e.Sig = r.Take(sigSize)
-	if !r.Done() || version != directoryVersion || link.CheckID(e.Owner) != nil || len(e.Body) > MaxStatement {
+	isWellFormed := r.Done() && version == directoryVersion && link.CheckID(e.Owner) == nil
+	if !isWellFormed || len(e.Body) > MaxStatement {
 		return Statement{}, errors.New("directory entry is malformed")
 	}
 	return e, nil

@@ -75,7 +75,8 @@ func (rep *Replica) standAgain(ledTerm uint64) {
 	for ctx.Err() == nil && mayStand() {
 		term := rep.raft.CurrentTerm()
 		isWanted := rep.transport.WouldBeElected(ctx, rep.raft.LastIndex(), ledTerm) // a leader's last entry is of its own term
-		if isWanted && rep.raft.CurrentTerm() == term && mayStand() {
+		isStillWanted := isWanted && rep.raft.CurrentTerm() == term
+		if isStillWanted && mayStand() {
 			rep.transport.Campaign(ctx)
 			return
 		}

@@ -55,7 +55,8 @@ func parseRelayRequest(b []byte) (relayRequest, error) {
 	isWellFormed := r.Done() && version == relayRequestVersion && onward <= 1
 	isKnown := wantControl <= want && want <= wantTrial
 	callsNobody := want == wantCall && CheckID(p.to) != nil
-	if !isWellFormed || !isKnown || callsNobody {
+	isValid := isWellFormed && isKnown && !callsNobody
+	if !isValid {
 		return relayRequest{}, errors.New("the plea to a carrier is malformed")
 	}
 	return p, nil

@@ -127,7 +127,8 @@ func Moves() []Move { return slices.Clone(moves) }
 // findMove returns the move that an act makes from a stage, or false if the act is not legal there.
 func findMove(kind HandoffKind, from Stage, act Act) (Move, bool) {
 	for _, m := range moves {
-		if m.Kind == kind && m.From == from && m.Act == act {
+		startsAtStage := m.Kind == kind && m.From == from
+		if startsAtStage && m.Act == act {
 			return m, true
 		}
 	}

@@ -318,7 +318,7 @@ func (f Facts) WhyUnready() string {
 		return "this node is not connected to the federation"
 	case g.Halted != "" || g.Newer:
 		return "this node does not follow the ledger"
-	case g.Diverged || g.Foreign || slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Odd }):
+	case f.ledgersDiffer():
 		return "the ledger here differs from that of another balai"
 	case g.Leader == "":
 		return "this node has not heard a leader yet; after a start or a new key that takes some seconds"
@@ -326,6 +326,11 @@ func (f Facts) WhyUnready() string {
 		return "this node is still catching up with the ledger"
 	}
 	return ""
+}
+
+// ledgersDiffer reports whether the ledger here differs from that of another balai. f.Group must not be nil.
+func (f Facts) ledgersDiffer() bool {
+	return f.Group.Diverged || f.Group.Foreign || slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Odd })
 }
 
 // LostPartnerFiles are the documents outside cases whose content is lost.

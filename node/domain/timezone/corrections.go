@@ -69,7 +69,8 @@ func (all Corrections) Merged(announced Corrections) Corrections {
 		isChange := IsKnown(c.From) && IsKnown(c.To) && c.From != c.To
 		isPlausible := c.At.Year() >= 2000 && c.At.Year() < 9999
 		isLater := len(all) == 0 || c.At.After(all[len(all)-1].At)
-		if isChange && isPlausible && isLater && len(all) < MaxCorrections {
+		isValid := isChange && isPlausible && isLater
+		if isValid && len(all) < MaxCorrections {
 			all = append(all, c)
 		}
 	}

@@ -34,10 +34,12 @@ func Named(name string) *time.Location {
 // OfRegion returns the zone of a Kemendagri code, or "" if it is none. No province lies in two zones.
 func OfRegion(code string) string {
 	province, _, _ := strings.Cut(code, ".")
+	isProvince := len(province) == 2 && province >= "11" && province <= "99"
+	isWestern := province < "51" || province == "61" || province == "62" // Sumatra, Java, and West and Central Kalimantan
 	switch {
-	case len(province) != 2 || province < "11" || province > "99":
+	case !isProvince:
 		return ""
-	case province < "51" || province == "61" || province == "62": // Sumatra, Java, and West and Central Kalimantan
+	case isWestern:
 		return "WIB"
 	case province < "81":
 		return "WITA"

@@ -23,7 +23,8 @@ func (p Profile) RegionZone() string {
 // ExpectedZone returns the RegionZone if the balai keeps another zone and has not said that this is meant. Otherwise it is "".
 func (p Profile) ExpectedZone() string {
 	expected := p.RegionZone()
-	if p.Zone == "" || expected == p.Zone || expected == p.OverruledZone {
+	keepsAnotherZone := p.Zone != "" && p.Zone != expected
+	if !keepsAnotherZone || expected == p.OverruledZone {
 		return ""
 	}
 	return expected

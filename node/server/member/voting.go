@@ -100,7 +100,9 @@ func (rt *FederationRuntime) nextVoters(said map[string]heardHealth) (next []mem
 	for _, p := range rt.ledger.Promotions() {
 		next = append(next, membership.NextVoter{Balai: domain.BalaiCode(p.Code), At: now.Add(time.Until(p.At))})
 	}
-	if s := said[string(leader)]; s.Statement != nil && len(s.NextVoters) > 0 && leader != rt.id.Code {
+	s := said[string(leader)]
+	leaderNamesVoters := s.Statement != nil && len(s.NextVoters) > 0
+	if leaderNamesVoters && leader != rt.id.Code {
 		ahead := rt.peersByCode()[leader].Clock
 		for _, v := range s.NextVoters {
 			next = append(next, membership.NextVoter{Balai: v.Balai, At: v.At.Add(-ahead)})

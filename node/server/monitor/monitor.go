@@ -177,7 +177,8 @@ func (m *Monitor) Run(ctx context.Context) {
 			isRevertNoted = m.Member.SuspendAfterLateVerdict(ctx) == nil // a store that fails has a check of its own
 		}
 		canWrite := !facts.Unable() && !facts.Disk.LacksInodes()
-		if m.ledgerDown.Load() && canWrite && !m.hangs() {
+		ledgerCanRestart := m.ledgerDown.Load() && canWrite
+		if ledgerCanRestart && !m.hangs() {
 			m.Folder.ForgetStart()
 			m.StopNode(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
 		}

@@ -131,7 +131,8 @@ func (g *guard) isLedgerVoter(peer, id string) bool {
 // isRaftVoter reports whether this node's latest Raft configuration lists the peer as a voter under this Raft id.
 func (g *guard) isRaftVoter(id, peer string) bool {
 	for _, s := range g.configuration().Servers {
-		if string(s.ID) == id && string(s.Address) == peer && s.Suffrage == raft.Voter {
+		isPeer := string(s.ID) == id && string(s.Address) == peer
+		if isPeer && s.Suffrage == raft.Voter {
 			return true
 		}
 	}
@@ -250,8 +251,8 @@ func (g *guard) checkStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raf
 	// A stamp from the past is harmless, except on a SetBack command, which resets the ledger's time to its stamp. That is
 	// checked only while the entry is new, because a follower that catches up later rightly finds the stamp old.
 	isNew := !isCommitted && e.Term == req.Term
-	isFarBehind := entry.Stamp < now.Add(-MaxStampAhead)
-	if isNew && isFarBehind && fsm.SetsTimeBack(entry.Signed) {
+	isBackdated := isNew && entry.Stamp < now.Add(-MaxStampAhead)
+	if isBackdated && fsm.SetsTimeBack(entry.Signed) {
 		return errors.New("it sets the time back beyond the voters' clocks")
 	}
 	return nil

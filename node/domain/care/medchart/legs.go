@@ -102,7 +102,8 @@ func (c *Chart) shifted(t instant, from, to leg) instant {
 func (l *Line) AwaitsTimeCheck(now time.Time) time.Time {
 	c, t := l.chart, instantOf(now)
 	n := c.legAt(t)
-	if n == 0 || !c.legs[n-1].isCorrection || l.isOutOfCare(never) {
+	isInCorrectedZone := n != 0 && c.legs[n-1].isCorrection
+	if !isInCorrectedZone || l.isOutOfCare(never) {
 		return time.Time{}
 	}
 	corrected := c.legs[n-1].at

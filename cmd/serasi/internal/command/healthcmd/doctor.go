@@ -77,10 +77,11 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	if found.Left.IsZero() {
 		a.tellWayBack(&found)
 	}
+	mayBeUnready := len(found.Unready()) > 0 || len(found.Readiness) == 0
 	switch {
 	case found.Lamp == health.CutOff:
 		return &exit.Error{Code: exit.NoQuorum, Message: found.Title}
-	case len(found.Findings) > 0, strict && (len(found.Unready()) > 0 || len(found.Readiness) == 0):
+	case len(found.Findings) > 0, strict && mayBeUnready:
 		return &exit.Error{Code: exit.Unhealthy, Message: found.Title}
 	}
 	return nil
@@ -230,7 +231,8 @@ func (a Commands) ShowCheckup(c health.Checkup) error {
 		line(a.T("Diteruskan untuk %s sejak server ini hidup: %.1f MB", "Relayed for %s since this node started: %.1f MB"),
 			format.Plain(string(x.Balai)), float64(x.Bytes)/1e6)
 	}
-	if isMember := c.Balai != "" && c.Left.IsZero(); isMember && c.Alone.Limit != "" {
+	isMember := c.Balai != "" && c.Left.IsZero()
+	if isMember && c.Alone.Limit != "" {
 		line("")
 		line("%s", a.aloneWords(c))
 	}

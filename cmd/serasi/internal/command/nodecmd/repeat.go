@@ -109,7 +109,8 @@ func (a Commands) commandDigest(cmd *cobra.Command) string {
 		}
 	})
 	namesBalai := cmd.Flags().NArg() > 0 || slices.ContainsFunc([]string{"code", "from", "invitation"}, cmd.Flags().Changed)
-	if a.IsStep || !namesBalai || slices.Contains(inputs, "-") {
+	isComparable := namesBalai && !slices.Contains(inputs, "-") // standard input can be read only once
+	if a.IsStep || !isComparable {
 		return ""
 	}
 	for _, input := range inputs {

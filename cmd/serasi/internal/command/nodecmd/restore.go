@@ -59,7 +59,8 @@ func (a Commands) RestoreCommand() *cobra.Command {
 				return err
 			}
 			uninvited := r.Invitation == "" && !datadir.RestoreUnfinished(a.Dir)
-			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoRevocations) {
+			needsFile := uninvited || a.DryRun || r.FileOnly || r.UndoRevocations
+			if r.File == nil && needsFile {
 				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari server cadangan dengan --invitation (tanpa --dry-run)",
 					"name a backup, or fetch from the backup peers with --invitation (and no --dry-run)"))
 			}

@@ -81,9 +81,10 @@ func (g *guide) readCheckup(ctx context.Context) error {
 	if g.checkup, err = cli.Convert[health.Checkup](c.Health(ctx)); err != nil {
 		return err
 	}
-	if code := g.invitation.Code; g.invitation.Text != "" && code != g.checkup.Balai && !IsAttended(g.App) {
+	invitesAnotherBalai := g.invitation.Text != "" && g.invitation.Code != g.checkup.Balai
+	if invitesAnotherBalai && !IsAttended(g.App) {
 		return exit.Errorf(g.T("undangan itu untuk %s, dan folder ini berisi %s", "that invitation is for %s, and this folder holds %s"),
-			code, g.checkup.Balai)
+			g.invitation.Code, g.checkup.Balai)
 	}
 	g.federation, g.facts.Node = status.Federation, restoreplan.NodeOf(g.checkup)
 	if g.facts.Node.IsOutdated {

@@ -30,7 +30,8 @@ func (s *setup) ensureName(ctx context.Context) error {
 		s.Tell("%s", s.Paint(terminal.Amber, s.Explain(err).Error())) // only the node knows which names are taken
 		s.wasAskedName, s.chosenRegion = false, ""
 	}
-	if s.in.balai == "" && (s.wasAskedName || !s.atTerminal()) {
+	mayAsk := !s.wasAskedName && s.atTerminal()
+	if s.in.balai == "" && !mayAsk {
 		s.Tell(s.T("Balai ini belum memilih namanya: %s", "This balai has not chosen its name: %s"), s.CommandLine("directory", "name", "NAME"))
 		words := s.T("Pilih nama balai ini.", "Choose the name of this balai.")
 		s.todo = append(s.todo, task{ID: taskName, Step: words, Command: s.CommandLine("directory", "name", "NAME")})

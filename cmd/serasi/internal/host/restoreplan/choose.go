@@ -23,7 +23,8 @@ func Choose(f Facts) Plan {
 		p = stop(p.Case, AnotherFault)
 	}
 	hasOpenRequest := f.Done[Request] && !f.Done[Recover]
-	if hasOpenRequest && p.Action == Watch && p.Awaits == TheNode { // it has just restarted, and does not miss its majority yet
+	awaitsNode := p.Action == Watch && p.Awaits == TheNode
+	if hasOpenRequest && awaitsNode { // it has just restarted, and does not miss its majority yet
 		p = stop(LostMajority, Answers)
 	}
 	waitsForPeople := p.Action == Stop || p.Action == Watch && (p.Awaits != TheNode || f.Watched >= linksAfter)
