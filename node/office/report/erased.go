@@ -262,6 +262,8 @@ func (svc *Service) keepShares(tx domain.Tx, m *memory, cases []domain.CaseID, b
 	now := numberOfMonth(svc.cfg.Now())
 	first := now
 	for _, d := range m.cases {
+		// Nothing falls due for an erased person in a later month. Such an aftercare visit therefore also leaves the running
+		// quarter and year, as it does after a death. Otherwise they would count a visit that none of their months has.
 		d.marks = slices.DeleteFunc(d.marks, func(k mark) bool { return k.first > now })
 		for i, k := range d.marks {
 			first, d.marks[i].last = min(first, k.first), min(k.last, now)
