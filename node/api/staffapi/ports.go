@@ -49,7 +49,7 @@ type Accounts interface {
 	DropSecondFactor(ctx context.Context, by domain.Actor, id domain.UserID) error
 }
 
-// Tokens are what programs show at the door.
+// Tokens are what programs send to the API to identify themselves.
 type Tokens interface {
 	// Authenticate returns who a token belongs to. The error is Unknown.
 	Authenticate(ctx context.Context, bearer string) (domain.Actor, error)

@@ -78,7 +78,7 @@ type tracer struct {
 	server   *rpc.Server
 	client   atomic.Pointer[rpc.Client]
 	courier  *peerqueue.Courier
-	room     *familytracing.Service
+	service  *familytracing.Service
 
 	others map[peer.Call]peer.Handler // of further features, if it has any
 }
@@ -87,7 +87,7 @@ func (t *tracer) handlers() []rpc.Handler {
 	all := rpc.HandleCourier(func(ctx context.Context, caller rpc.Caller, envelope []byte) error {
 		return t.courier.Hear(ctx, domain.BalaiCode(caller.Member), envelope)
 	})
-	all = append(all, member.Fetchable{Call: peer.TracingEvaluation, Give: t.room.Give}.Handler())
+	all = append(all, member.Fetchable{Call: peer.TracingEvaluation, Give: t.service.Give}.Handler())
 	for _, call := range []peer.Call{peer.Months, peer.Circulars} {
 		give := func(ctx context.Context, from peer.Caller, name string) ([]byte, error) {
 			return t.others[call](ctx, from, name)
@@ -171,15 +171,15 @@ func (b Bench) makeLists(ctx context.Context, c *country, people int) error {
 	began, cpu := time.Now(), processorTime()
 	for _, t := range c.balai {
 		one := time.Now()
-		if err := t.room.Tidy(ctx); err != nil {
+		if err := t.service.Tidy(ctx); err != nil {
 			return err
 		}
-		if err := t.room.Match(ctx); err != nil {
+		if err := t.service.Match(ctx); err != nil {
 			return err
 		}
 		took = append(took, time.Since(one))
 		c.running.Go(func() { t.courier.Run(ctx) })
-		c.running.Go(func() { t.room.Run(ctx) })
+		c.running.Go(func() { t.service.Run(ctx) })
 	}
 	f := figure("the list, after a start", 1, took, time.Since(began))
 	f.Note = fmt.Sprintf("%d people with one key each; %.1f s of processor for each balai", people, (processorTime()-cpu)/float64(len(took)))
@@ -230,7 +230,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 	if err != nil {
 		return err
 	}
-	t.room, err = familytracing.New(familytracing.Config{
+	t.service, err = familytracing.New(familytracing.Config{
 		Base: base, Cases: cases, Courier: t.courier, Peers: t, Members: c.members, Statements: c.statements,
 		PhoneOf: func(domain.BalaiCode) string { return "0271 000000" },
 		PublishStatement: func(body []byte) error {
@@ -243,7 +243,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 	if err != nil {
 		return err
 	}
-	t.folder.DB.Watch(t.room.Wrote)
+	t.folder.DB.Watch(t.service.Wrote)
 	t.folder.DB.Watch(func(name table.Name, _, _ string) {
 		if name == table.TracingContacts {
 			c.matches.Add(1)
@@ -282,7 +282,7 @@ func (c *country) hangUp() (err error) {
 // ask returns once every other balai has opened the question to a person, and no message is under way.
 func (c *country) ask(ctx context.Context, t *tracer) (took time.Duration, err error) {
 	began, want := time.Now(), c.matches.Load()+int64(len(c.balai)-1)
-	if _, err := t.room.Ask(ctx, c.by, c.known, familytracing.Asking{Basis: domain.ByConsent}); err != nil {
+	if _, err := t.service.Ask(ctx, c.by, c.known, familytracing.Asking{Basis: domain.ByConsent}); err != nil {
 		return 0, err
 	}
 	if err := until(ctx, "a match at each balai", func() bool { return c.matches.Load() >= want }); err != nil {
@@ -355,7 +355,7 @@ func (b Bench) beAsked(ctx context.Context, c *country) error {
 	c.ahead.Store(int64(25 * time.Hour)) // counts are stated once a day
 	for _, kind := range []string{familytracing.Found, familytracing.Sought} {
 		traits := familytracing.Traits{Kind: kind, Sex: "P", Age: "60-74", Province: "33", Month: "2020-01"}
-		if _, err := quiet.room.Post(ctx, c.by, c.known, familytracing.Posting{Traits: traits}); err != nil {
+		if _, err := quiet.service.Post(ctx, c.by, c.known, familytracing.Posting{Traits: traits}); err != nil {
 			return err
 		}
 		if err := until(ctx, "a statement", func() bool { return bytes.Contains(c.statements()[quiet.code], []byte(kind)) }); err != nil {

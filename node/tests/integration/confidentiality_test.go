@@ -274,12 +274,15 @@ func testASecretEmergencyWaitsForNobodysGrant(t *testing.T) {
 		t.Errorf("told are %+v", in.Told)
 	}
 	at := "/cases/" + string(in.Case.ID)
-	var waits struct{ Items []json.RawMessage }
-	srk.Must(duty, http.MethodGet, "/errands?case="+string(in.Case.ID), nil, &waits)
-	if len(waits.Items) != 1 {
-		t.Fatalf("whoever is on duty is told of %d errands", len(waits.Items))
+	var tasks struct{ Items []json.RawMessage }
+	srk.Must(duty, http.MethodGet, "/errands?case="+string(in.Case.ID), nil, &tasks)
+	if len(tasks.Items) != 1 {
+		t.Fatalf("whoever is on duty is told of %d errands", len(tasks.Items))
 	}
-	if text := string(waits.Items[0]); !strings.Contains(text, `"24h"`) || !strings.Contains(text, `"W."`) || strings.Contains(text, "HIV") || len(nodetest.Leaks(waits.Items[0], words()...)) > 0 {
+	text := string(tasks.Items[0])
+	showsUrgencyAndInitial := strings.Contains(text, `"24h"`) && strings.Contains(text, `"W."`)
+	revealsMore := strings.Contains(text, "HIV") || len(nodetest.Leaks(tasks.Items[0], words()...)) > 0
+	if !showsUrgencyAndInitial || revealsMore {
 		t.Errorf("whoever is on duty reads %s", text)
 	}
 	refused(t, srk.Do(duty, http.MethodGet, at, nil, nil), http.StatusNotFound, "")

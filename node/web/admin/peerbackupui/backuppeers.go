@@ -46,8 +46,8 @@ type pageRequest struct {
 	Deps
 }
 
-func show(v *web.PageRequest, room Keeping, f *ui.Form) error {
-	k, err := room.BackupPeers(v.Ctx, v.By)
+func show(v *web.PageRequest, service Keeping, f *ui.Form) error {
+	k, err := service.BackupPeers(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -64,17 +64,17 @@ func show(v *web.PageRequest, room Keeping, f *ui.Form) error {
 	return v.Show(p, body(v, f, k))
 }
 
-func choose(v *web.PageRequest, room Keeping) (err error) {
+func choose(v *web.PageRequest, service Keeping) (err error) {
 	f := v.Form()
 	if f.Value("langkah") == "lepas" {
-		err = room.GiveUpNewer(v.Ctx, v.By)
+		err = service.GiveUpNewer(v.Ctx, v.By)
 	} else {
-		_, err = room.ChooseBackupPeers(v.Ctx, v.By, health.BackupPeerChoice{
+		_, err = service.ChooseBackupPeers(v.Ctx, v.By, health.BackupPeerChoice{
 			Chosen:  []domain.BalaiCode{domain.BalaiCode(f.Value("chosen")), domain.BalaiCode(f.Value("second"))},
 			LimitGB: amount(f, "limitGB"), BudgetMB: amount(f, "budgetMB"),
 		})
 	}
-	return v.Finish(f, err, func(f *ui.Form) error { return show(v, room, f) }, path, v.T("keepers.saved"))
+	return v.Finish(f, err, func(f *ui.Form) error { return show(v, service, f) }, path, v.T("keepers.saved"))
 }
 
 // amount is 0 for an empty field, and below that, which the feature refuses, for what is no positive number.
