@@ -33,18 +33,18 @@ type Peer struct {
 	LastHeard   time.Time     // LastHeard is when the member last sent something to this node, or zero if it never has.
 	Quiet       time.Duration // Quiet is the time since LastHeard. Setting the wall clock does not affect it.
 	RoundTrip   time.Duration
-	Position    Position      // Position is how far the member has followed the ledger, by its own signed report.
-	Signed      time.Time     // Signed is when the member signed that report, by its own clock, or zero if there is none.
+	Position    Position      // Position is how far the member has applied the Raft ledger, by its own signed report.
+	Signed      time.Time     // Signed is when the member signed its last report about itself, by its own clock, or zero.
 	Clock       time.Duration // Clock is how far the member's wall clock is proven to be ahead of this node's.
 	ClockKnown  bool
-	// Missed maps the code of a voter that normally hears this member all the time to how long it has not heard it.
+	// Missed says for how long each Raft voter, by balai code, has not heard from this member although it normally does all the time.
 	Missed map[string]time.Duration
 
 	// The remaining fields are the member's own statement of how it is reached. They are zero if it has made none.
 	Closed  bool     // Closed says that nobody can dial the member, for example because it is behind NAT.
-	Relays  []string // Relays are the relays to which the member keeps a control connection.
-	Carries bool     // Carries says that the member can be dialled, and relays connections for others.
-	NoCases bool     // NoCases says that the member only relays and votes, and has no cases.
+	Relays  []string // Relays are the balai that forward connections to this member, which stays connected to them.
+	Carries bool     // Carries says that the member can be dialled, and forwards connections to members that cannot.
+	NoCases bool     // NoCases says that the member keeps no cases, and only forwards connections and votes in Raft.
 }
 
 // Gossip is this node's part in the federation's gossip. It uses memberlist to learn which members are alive, and spreads
@@ -61,7 +61,7 @@ type Gossip struct {
 	boards  *statements
 	way     ownWay
 	between goBetweens
-	at      atomic.Pointer[Position] // at is this node's position in the ledger when refreshPosition last read it.
+	at      atomic.Pointer[Position] // at is how far this node had applied the ledger when that was last read.
 
 	// updating holds a token while memberlist's UpdateNode runs, because two concurrent calls of it race with each other.
 	updating chan struct{}
@@ -71,7 +71,7 @@ type Gossip struct {
 	wg   sync.WaitGroup
 }
 
-// Open starts gossip on the given port. It returns at once, and finds the other members in the background.
+// Open starts gossip on the network endpoint in c. It returns at once, and finds the other members in the background.
 func Open(c Config) (*Gossip, error) {
 	if err := c.Check(); err != nil {
 		return nil, fmt.Errorf("gossip: %w", err)
@@ -95,7 +95,7 @@ func Open(c Config) (*Gossip, error) {
 	g.wire = newTransport(g)
 	g.wire.wg.Go(g.wire.accept)
 
-	// memberlist opens no socket of its own. All its traffic goes through the port, which authenticates both ends.
+	// memberlist opens no socket of its own. All its traffic goes through the node's TLS endpoint, which authenticates both ends.
 	conf := c.memberlistConfig()
 	conf.Transport = g.wire
 	conf.Delegate = delegate{g.view, g.dir, g.handleMessage}
@@ -109,7 +109,7 @@ func Open(c Config) (*Gossip, error) {
 		return nil, errors.Join(fmt.Errorf("gossip: %w", err), g.wire.Shutdown())
 	}
 	g.list = list
-	// From now on, the port also dials the addresses and relays that members announce through gossip.
+	// From now on, the node also dials members at the addresses, and through the relays, that they announce by gossip.
 	c.Endpoint.SetHint(g.view.addrOf)
 	c.Endpoint.SetReachabilitySource(guide{g})
 	g.startWorkers()
@@ -126,7 +126,7 @@ func (g *Gossip) startWorkers() {
 	g.wg.Go(func() { g.dir.fetch(g.ctx, g.wire) })
 }
 
-// Close stops gossip. It tells the other members, so that they need not wait for a time-out. The port stays open.
+// Close stops gossip. It tells the other members, so that they need not wait for a time-out. The network endpoint stays open.
 func (g *Gossip) Close() error {
 	g.stop()
 	g.wg.Wait()
@@ -152,8 +152,8 @@ func (g *Gossip) Peers() []Peer {
 	return peers
 }
 
-// Changed returns a channel that receives a value after a member's state or the directory has changed. Several changes may give
-// only one value, so the receiver calls Peers or Directory for the current state.
+// Changed returns a channel that receives a value after a member's reachability or its entry in the directory of balai
+// has changed. Several changes may give only one value, so the receiver calls Peers or Directory for the current state.
 func (g *Gossip) Changed() <-chan struct{} { return g.view.wake }
 
 // ClockOffset returns how far the median of the voters' wall clocks is ahead of this node's clock, and how many clocks are
@@ -185,8 +185,8 @@ func (g *Gossip) ClockOffset() (ahead time.Duration, clocks int) {
 // previous entry. body may have at most MaxStatement bytes.
 func (g *Gossip) Publish(body []byte) error { return g.dir.publish(body) }
 
-// Directory returns the newest known directory entry of each active member, in the order of their codes. Gossip keeps them
-// only in memory. To have them after a restart, store them and pass them in Config.Known.
+// Directory returns the newest description that each active balai has published of itself, in the order of their
+// codes. Gossip keeps them only in memory. To have them after a restart, store them and pass them in Config.Known.
 func (g *Gossip) Directory() []Statement { return g.dir.all() }
 
 // handleMessage handles one of this package's own gossip messages, whose first byte is its kind. A message of an unknown kind
@@ -212,15 +212,15 @@ func (g *Gossip) sendMessage(id string, b []byte) {
 	_ = g.list.SendToAddress(memberlist.Address{Addr: g.wire.placeholder(), Name: nodeName(id, 0)}, b)
 }
 
-// refreshPosition reads this node's current position in the ledger, and signs its metadata with it.
+// refreshPosition reads how far this node has applied the ledger, and puts that into the signed metadata that it gossips.
 func (g *Gossip) refreshPosition() error {
 	at := g.conf.Position()
 	g.at.Store(&at)
 	return g.signMeta()
 }
 
-// signMeta signs this node's metadata with the current time. It uses the position that was last read and does not ask the
-// ledger, so that a node whose disk hangs still sends heartbeats.
+// signMeta signs this node's gossip metadata with the current time. It reuses the last known progress of the
+// ledger and does not read it again, so that a node whose disk hangs still sends heartbeats.
 func (g *Gossip) signMeta() error {
 	m := meta{
 		id: g.self, incarnation: g.conf.Incarnation, addr: g.conf.Endpoint.Advertised(),
@@ -270,7 +270,8 @@ func (g *Gossip) spreadMeta() {
 		if round%2 == 0 {
 			g.beatAfar()
 		}
-		// Changed flags are broadcast at once, because a node that starts takes them from memberlist's copy of the metadata.
+		// A change of the node's status flags, such as "restored from a backup", is broadcast at once, because a node that
+		// starts takes them from memberlist's copy of the metadata.
 		flags := g.at.Load().Flags
 		if flags != broadcastFlags || g.isBroadcastDue(time.Since(lastBroadcast)) {
 			lastBroadcast, broadcastFlags = time.Now(), flags

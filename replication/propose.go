@@ -18,9 +18,9 @@ import (
 // Propose sends a signed command to the Raft leader, and waits for the ledger's result. While there is no leader, it waits
 // for one until ctx ends.
 //
-// A refusal is a result and not an error. If its reason is not final, the caller may send the same bytes again later.
-// Every error but ErrDiverged and ErrStopped wraps ErrUnknown, which means that the command may or may not take effect. The
-// caller must then send the same bytes again until it gets a result. That is safe, because the ledger applies a command once.
+// If the ledger refuses the command, that is a result and not an error. After a temporary refusal, the caller may send it again
+// later. Every error but ErrDiverged and ErrStopped wraps ErrUnknown, which means that the command may or may not take effect.
+// The caller must then send the same bytes again until it gets a result. That is safe, because the ledger applies a command once.
 //
 // When Propose returns, the command's event may not be visible to [Replica.Since] on this node yet.
 func (rep *Replica) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
@@ -47,7 +47,8 @@ func (rep *Replica) pollInterval() time.Duration {
 	return min(max(rep.conf.Timing.Heartbeat/20, 5*time.Millisecond), 500*time.Millisecond)
 }
 
-// checkMayPropose returns ErrDiverged or an ErrStopped if the participation rules do not allow this node to propose.
+// checkMayPropose returns an error if this node may not send commands to the ledger: ErrDiverged if its ledger
+// differs from that of most voters, and otherwise an ErrStopped.
 func (rep *Replica) checkMayPropose() error {
 	facts := rep.tracker.Facts()
 	d := participation.Decide(facts)
@@ -121,8 +122,8 @@ func (rep *Replica) Receive(ctx context.Context, from string, proposal []byte) (
 	return r.Encode(), nil
 }
 
-// commit is the leader's part of a proposal: it adds the time, checks the sender's budget and the signature, and has Raft
-// replicate the entry. Apart from the budget, it refuses only what the ledger would refuse too.
+// commit runs on the Raft leader. It adds the time to a signed command, checks the sender's rate limit and the signature,
+// and has Raft replicate the entry. Apart from the rate limit, it refuses only what the ledger would refuse too.
 func (rep *Replica) commit(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
 	stamp, err := rep.stampFor(p)
 	if err != nil {
@@ -212,15 +213,15 @@ func (rep *Replica) SetBudget(limit Budget) {
 	}
 }
 
-// budgets limits how fast each member may propose. Only the leader checks it, before it appends a proposal to the log.
-// Applying an entry never does, so the leader's clock cannot make the ledgers of two nodes differ.
+// budgets limits how fast each balai may send commands. Only the Raft leader checks it, before it appends a command
+// to the log. Applying an entry never does, so the leader's clock cannot make the ledgers of two nodes differ.
 type budgets struct {
 	mu    sync.Mutex // mu guards limit and all.
 	limit Budget
 	all   map[string]*rate.Limiter // all has a token bucket for each member that has proposed, by balai code.
 }
 
-// spend takes one proposal from a member's budget. It reports false if the budget is used up for now.
+// spend counts one command against the rate limit of the balai from. It reports false if that balai has reached its limit for now.
 func (b *budgets) spend(from string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -46,12 +46,13 @@ type Replica struct {
 	housekeeping housekeeping
 	handingOver  atomic.Pointer[time.Time] // handingOver is when this leader began to hand its leadership to another voter.
 	committing   atomic.Int64              // committing counts the proposals that this leader has accepted and not yet answered.
-	stalled      atomic.Bool               // stalled says that this node stepped down because it could commit nothing, and nobody has since.
-	barrierTerm  atomic.Uint64             // barrierTerm is the last term in which this node, as leader, passed a Raft barrier.
+	// stalled says that this node gave up the Raft leadership because it could commit nothing, and that no leader has committed since.
+	stalled     atomic.Bool
+	barrierTerm atomic.Uint64 // barrierTerm is the last term in which this node, as leader, passed a Raft barrier.
 
-	// appendLock keeps proposals out of Raft's log while the leader changes the Raft configuration, because followers check
-	// that change against the state just before it. A proposal holds one share, and a configuration change holds allShares.
-	// It is a semaphore and not a sync.RWMutex because a change takes round trips, and a waiting caller must be able to give up.
+	// appendLock keeps commands out of Raft's log while the leader changes the Raft configuration, because followers check
+	// that change against the state just before it. A command acquires a weight of 1, and a configuration change the whole
+	// semaphore. It is not a sync.RWMutex, because a change takes round trips and a waiting caller must be able to give up.
 	appendLock *semaphore.Weighted
 
 	ctx            context.Context // ctx is cancelled when the replica is closed or stops after a fault.
@@ -63,24 +64,25 @@ type Replica struct {
 
 	mu          sync.Mutex // mu guards the four fields below.
 	fault       error      // fault is the failure that has stopped this replica, or nil.
-	witness     *fsm.Mark  // witness is the last event seen before this start. It is nil once the ledger has reached that event.
+	witness     *fsm.Mark  // witness is the last ledger event seen before this start. It is nil once the ledger here has reached it again.
 	subscribers map[chan struct{}]struct{}
 	closed      bool
 
 	reloading sync.Mutex // reloading is held by reloadRaft, so that only one goroutine changes Raft's settings at a time.
-	campaign  sync.Once  // campaign lets leadIfOnlyVoter start at most one election.
+	campaign  sync.Once  // campaign makes a node that is the only voter start its own election at most once.
 
-	beginnings sync.Map // beginnings caches the results of beginningOf.
+	beginnings sync.Map // beginnings caches the ledger event that gave each balai its current Raft id.
 
-	snapshotReplaced atomic.Pointer[time.Time] // snapshotReplaced is when replaceSnapshot last took a snapshot.
+	// snapshotReplaced is when this node last took a new Raft snapshot because a follower had refused the previous one.
+	snapshotReplaced atomic.Pointer[time.Time]
 }
 
 // allShares is the size of Replica.appendLock. It is larger than any number of concurrent proposals, so they never wait for each other.
 const allShares = 1 << 40
 
-// Open opens the ledger's files and starts Raft. If ledger.db is damaged, Open rebuilds it first. If Raft's own
-// files cannot be trusted, Open still succeeds and the ledger can be read, but the node does not vote: see Status.Abstains
-// and ErrRejoin. The error wraps ErrForeign if the files belong to another member or instance.
+// Open opens the ledger's files and starts Raft. If the file of applied state (ledger.db) is damaged, Open rebuilds it
+// first. If Raft's own files cannot be trusted, Open still succeeds and the ledger can be read, but the node does not vote:
+// see Status.Abstains and ErrRejoin. The error wraps ErrForeign if the files belong to another balai or another Raft id.
 func Open(c Config) (*Replica, error) {
 	err := c.Check()
 	if c.Network == nil {
@@ -94,15 +96,16 @@ func Open(c Config) (*Replica, error) {
 		l.stop()
 		return nil, err
 	}
-	// Housekeeping must know that this instance was a member in order to notice that it was replaced. That is read before
-	// Raft starts, because the replacing entry may arrive before the first round of housekeeping.
+	// To notice later that a restored machine has replaced it, the node must know that the ledger once listed its Raft
+	// id. That is read before Raft starts, because the entry that replaces it may arrive before the first periodic check.
 	l.housekeeping.member = l.fsm.Roster().Members[l.conf.Self].Raft == l.conf.Raft
 	l.wg.Go(func() { l.watchdog.Run(l.ctx) })
 	if err := l.startRaft(); err != nil {
 		closeErr := l.closeAfterFailedStart()
 		return nil, errors.Join(err, closeErr)
 	}
-	// A node that must not take part is halted before the transport starts, so that it never answers another node.
+	// A node whose files are damaged or out of date, or that a recovery of the ledger has left out, is halted before
+	// the transport starts, so that it never answers another node.
 	l.haltIfSuperseded()
 	l.haltIfUnfit()
 	l.transport.Start()
@@ -216,9 +219,9 @@ func (rep *Replica) notifySubscribers() {
 	}
 }
 
-// Subscribe returns a channel that receives a value whenever this node has flushed more of the ledger. The subscriber then
-// reads the new events with [Replica.Since]. It should also call Since now and then by itself, so that a missed notification
-// only causes a delay. Calling cancel ends the subscription.
+// Subscribe returns a channel that receives a value whenever this node has written new ledger events to disk. The
+// subscriber then reads them with [Replica.Since]. It should also call Since now and then by itself, so that a
+// missed notification only causes a delay. Calling cancel ends the subscription.
 func (rep *Replica) Subscribe() (wake <-chan struct{}, cancel func()) {
 	subscriber := make(chan struct{}, 1)
 	rep.mu.Lock()
@@ -231,10 +234,10 @@ func (rep *Replica) Subscribe() (wake <-chan struct{}, cancel func()) {
 	}
 }
 
-// may reports whether the participation rules give this node a permission now, such as to vote or to lead.
+// may reports whether this node may now do something in Raft, such as vote or lead. A node that may have lost data must not.
 func (rep *Replica) may(p participation.Permissions) bool { return rep.tracker.Decide().May(p) }
 
-// leads reports whether this node believes that it is the Raft leader, and the participation rules allow it to be.
+// leads reports whether this node believes that it is the Raft leader, and nothing, such as a loss of data, forbids it to lead.
 func (rep *Replica) leads() bool {
 	return rep.raft.State() == raft.Leader && rep.may(participation.Lead)
 }

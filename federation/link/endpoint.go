@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	// Anybody can start a TLS handshake, and each one costs processor time. So the port limits how many run at once, in all
-	// and from one IP address, so that a single address cannot lock out the members.
+	// Anybody can start a TLS handshake, and each one costs processor time. So the endpoint limits how many run at
+	// once, in all and from one IP address, so that a single address cannot lock out the other balai.
 	handshakesAtOnce    = 64
 	handshakesPerSource = 32
 	handshakeTimeout    = 5 * time.Second
 
-	// acceptPause is how long the port waits after a failed Accept, so that a lasting error does not cause a busy loop.
+	// acceptPause is how long the endpoint waits after a failed Accept, so that a lasting error does not cause a busy loop.
 	acceptPause = 10 * time.Millisecond
 )
 
@@ -36,23 +36,24 @@ type Config struct {
 	// dialled at that address instead of the one in the registry, and must still prove its key. The file is read at every
 	// dial, so a change needs no restart. A missing file and lines that begin with # are ignored.
 	Overrides string
-	// ExtraAddresses is the path of a file in the format of Overrides. Its addresses are tried after the known ones, so an
-	// outdated line does no harm.
+	// ExtraAddresses is the path of a file with lines of the form "CODE host:port", which give further addresses of
+	// members. They are tried after the known ones, so an outdated line does no harm.
 	ExtraAddresses string
 
 	Proxy   Proxy   // Proxy chooses the web proxy for an address. If it is nil, no proxy is used.
 	Network Network // Network opens the sockets. If it is nil, the operating system's network is used.
-	// RefuseDirect makes the port close every direct incoming connection, as if it were behind a router that forwards no port.
-	// Other members can still reach it through relays.
+	// RefuseDirect makes the endpoint close every direct incoming connection, as if it were behind NAT without port
+	// forwarding. Other members can still reach it through a third member that relays the connection.
 	RefuseDirect bool
 
-	// Federation is the federation's id. The TLS key of a stand-in, a replacement machine that relays before the other members
-	// know its own key, is derived from it: see standin.go. If it is zero, the port accepts no stand-in as its relay.
+	// Federation is the id of the federation of balai. A machine that replaces a lost relay forwards connections before the others know
+	// its TLS key, and meanwhile uses a temporary key derived from this id (standin.go). If it is zero, no such relay is accepted.
 	Federation [32]byte
-	// StandIn makes the port answer with the stand-in key of its balai. It still uses Identity when it dials.
+	// StandIn is for a replacement machine whose TLS key the other members do not know yet. It then answers incoming
+	// connections with a temporary key that they can derive from the federation's id. It still uses Identity when it dials.
 	StandIn bool
 
-	Log *slog.Logger // Log receives the port's log messages. If it is nil, they are discarded.
+	Log *slog.Logger // Log receives the endpoint's log messages. If it is nil, they are discarded.
 }
 
 // Check returns one error that lists every invalid field of c, or nil.
@@ -100,17 +101,17 @@ type Endpoint struct {
 
 	protos map[string]*protocolListener // protos has a listener for each ALPN protocol. It needs no lock, as only Listen writes it.
 
-	moved        chan struct{}             // moved is the channel that Moved returns.
-	strangerSeen chan struct{}             // strangerSeen is the channel that Strangers returns.
-	dialled      atomic.Pointer[time.Time] // dialled is when a member last connected to this port without a relay.
-	relayed      atomic.Bool               // relayed says that a member has connected to this port through a relay.
+	moved        chan struct{}             // moved signals that this node probably has a new network address.
+	strangerSeen chan struct{}             // strangerSeen signals that somebody with an unknown TLS key has tried to connect.
+	dialled      atomic.Pointer[time.Time] // dialled is when another balai last connected to this node directly, without a relay.
+	relayed      atomic.Bool               // relayed says that another balai has connected to this node through a relay.
 	refusing     sync.Map                  // refusing maps each member that rejected this node's key at the last dial to its address.
 	notListening sync.Map                  // notListening holds the members whose machine refused the TCP connection at the last dial.
 
 	federation [32]byte
-	standIn    *Identity // standIn is the identity with which the port answers if Config.StandIn is set, and otherwise nil.
+	standIn    *Identity // standIn is the temporary TLS identity of a replacement machine whose own key is not known yet, or nil.
 
-	ctx  context.Context // ctx is cancelled by Close, which ends the port's goroutines.
+	ctx  context.Context // ctx is cancelled by Close, which ends the endpoint's goroutines.
 	stop context.CancelFunc
 	wg   sync.WaitGroup
 
@@ -147,7 +148,7 @@ func Listen(c Config) (*Endpoint, error) {
 	return p, nil
 }
 
-// newEndpoint returns a port around an open listener. It starts no goroutine.
+// newEndpoint returns an Endpoint that uses an open listener. It starts no goroutine.
 func newEndpoint(c Config, ln net.Listener) *Endpoint {
 	p := &Endpoint{
 		ln:         ln,
@@ -181,8 +182,8 @@ func newEndpoint(c Config, ln net.Listener) *Endpoint {
 	return p
 }
 
-// Listener returns a listener for the incoming connections of one ALPN protocol, or nil if the port has none for that
-// protocol. Each connection is a *Conn that has finished its handshake. If too many wait for Accept, further ones are closed.
+// Listener returns a listener for the incoming connections of one ALPN protocol, or nil if the endpoint has none for that
+// protocol. Each connection is a *Conn that has finished its TLS handshake. If too many wait for Accept, further ones are closed.
 func (e *Endpoint) Listener(proto string) net.Listener {
 	if h := e.protos[proto]; h != nil {
 		return h
@@ -212,21 +213,21 @@ func (e *Endpoint) NotListening(id string) bool {
 	return yes
 }
 
-// RejectsOurKey reports whether the member id rejected this node's TLS key on the last connection, which means that its registry
-// does not list this node as a member.
+// RejectsOurKey reports whether the member id rejected this node's TLS key on the last connection, which means
+// that it does not know this node as a member.
 func (e *Endpoint) RejectsOurKey(id string) bool {
 	_, yes := e.refusing.Load(id)
 	return yes
 }
 
-// Registry returns the list of members against which the port checks TLS keys.
+// Registry returns the list of member balai against which the endpoint checks the TLS keys of its connections.
 func (e *Endpoint) Registry() *Registry { return e.registry }
 
 // Self is the balai code of this node.
 func (e *Endpoint) Self() string { return e.self.Load().id }
 
-// SetIdentity makes the port use a new TLS key for later handshakes, and leaves open connections as they are. Call it once
-// the new key of this node has become valid.
+// SetIdentity makes the endpoint use a new TLS key for later handshakes, and leaves open connections as they are.
+// Call it once the new key of this node has become valid.
 func (e *Endpoint) SetIdentity(i Identity) error {
 	if i.leaf == nil || i.id != e.Self() {
 		return fmt.Errorf("the new key is not for %s", e.Self())
@@ -266,7 +267,7 @@ func (e *Endpoint) accept() {
 			return
 		}
 		if err != nil {
-			// Other Accept errors are temporary, such as a lack of file descriptors, so the port pauses and tries again.
+			// Other Accept errors are temporary, such as a lack of file descriptors, so the loop pauses and tries again.
 			select {
 			case <-e.ctx.Done():
 			case <-time.After(acceptPause):
@@ -281,9 +282,9 @@ func (e *Endpoint) accept() {
 	}
 }
 
-// handleIncoming runs the TLS handshake of an incoming connection in the background, and then hands the connection to its
-// protocol. via is the code of the relay that it came through, or "" if it is direct. Only goroutines that Close waits for
-// may call handleIncoming, because it adds to the port's WaitGroup.
+// handleIncoming runs the TLS handshake of an incoming connection in the background, and then hands the connection
+// to its protocol's listener. via is the code of the balai that relayed it, or "" if it is direct. Only goroutines
+// that Close waits for may call handleIncoming, because it adds to the endpoint's WaitGroup.
 func (e *Endpoint) handleIncoming(raw net.Conn, via string) {
 	source := sourceOf(raw)
 	if !e.acquireHandshakeSlot(source) {
@@ -300,8 +301,8 @@ func (e *Endpoint) handleIncoming(raw net.Conn, via string) {
 	})
 }
 
-// dispatch hands an incoming connection to the listener of its protocol. The relay protocols have no listener, because the
-// port serves them itself.
+// dispatch hands an incoming connection to the listener of its ALPN protocol. The protocols for relaying
+// connections between other balai have no listener, because the endpoint serves them itself.
 func (e *Endpoint) dispatch(c *Conn) {
 	if listener := e.protos[c.proto]; listener != nil {
 		listener.hand(c)
@@ -372,7 +373,7 @@ func (e *Endpoint) serverHandshake(raw net.Conn, via string) *Conn {
 		return nil
 	}
 	if c.peer == "" {
-		return c // The caller is not a member, and has come by a protocol that is open to anybody, such as Join.
+		return c // The caller is not a member, and uses a protocol that is open to anybody, such as the one for asking to join.
 	}
 	if via == "" {
 		e.dialled.Store(new(time.Now()))
@@ -384,7 +385,8 @@ func (e *Endpoint) serverHandshake(raw net.Conn, via string) *Conn {
 	return c
 }
 
-// noteFailedHandshake counts and logs a failed incoming handshake, and signals Strangers if the caller's key was unknown.
+// noteFailedHandshake counts and logs a failed incoming TLS handshake. If the caller's key was unknown, it also
+// signals the channel that Strangers returns.
 func (e *Endpoint) noteFailedHandshake(from net.Addr, err error) {
 	reason := reasonOf(err)
 	e.counters.refuse(reason)
@@ -398,8 +400,8 @@ func (e *Endpoint) noteFailedHandshake(from net.Addr, err error) {
 	}
 }
 
-// finishHandshake runs the TLS handshake of an incoming or outgoing connection, and registers the connection, so that it is
-// cut if its member is revoked. After an error the connection is closed.
+// finishHandshake runs the TLS handshake of an incoming or outgoing connection, and registers the connection, so
+// that it is closed if the balai at its other end is expelled. After an error the connection is closed.
 func (e *Endpoint) finishHandshake(ctx context.Context, c *Conn, limit time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()

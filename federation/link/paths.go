@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	// nextPathDelay is how long a dial waits for one path to a member before it also tries the next one.
+	// nextPathDelay is how long a dial waits on one way to a member (an address, a proxy or a relay) before it also tries the next.
 	nextPathDelay = time.Second
 
-	// Asking relays for a member that is switched off costs a handshake with each relay. So after every failure the port
-	// waits twice as long before it asks them again, from minBackoff up to maxBackoff, until it hears of that member.
+	// Trying to reach a member that is switched off through relays costs a handshake with each relay. So after every failure
+	// the node waits twice as long before it asks them again, from minBackoff up to maxBackoff, until it hears of that member.
 	minBackoff = 250 * time.Millisecond
 	maxBackoff = 2 * time.Minute
 
@@ -26,32 +26,32 @@ const (
 	briefOutage = 10 * time.Second
 )
 
-// A Reachability is what gossip says about how a member can be reached. It only affects which paths are dialled. Whoever answers must
-// still prove that it is that member.
+// A Reachability is what gossip says about how a member can be reached. It only affects which addresses and relays
+// are tried. Whoever answers must still prove that it is that member.
 type Reachability struct {
 	Closed bool     // Closed says that nobody can dial the member directly.
-	Relays []string // Relays are the relays to which the member keeps a control connection.
+	Relays []string // Relays are the balai that forward connections to this member, which stays connected to them.
 	Alive  bool     // Alive says that other members can reach the member now.
 }
 
-// A ReachabilitySource gives the port what gossip knows about reaching members. Its methods must not block.
+// A ReachabilitySource tells an Endpoint what gossip knows about how to reach other balai. Its methods must not block.
 type ReachabilitySource interface {
 	// ReachabilityTo returns how the member id can be reached, or the zero value if nothing is known.
 	ReachabilityTo(id string) Reachability
-	// Relays returns the members that offer to relay, the best first.
+	// Relays returns the members that offer to forward connections to members that cannot be dialled, the best first.
 	Relays() []string
-	// NoteUnreachable is called when the port has failed to reach the member id.
+	// NoteUnreachable is called when the endpoint has failed to connect to the member id.
 	NoteUnreachable(id string)
 }
 
-// noGuide is the ReachabilitySource of a port until gossip has started.
+// noGuide is the ReachabilitySource that an Endpoint uses until gossip has started. It knows nothing about any member.
 type noGuide struct{}
 
 func (noGuide) ReachabilityTo(string) Reachability { return Reachability{} }
 func (noGuide) Relays() []string                   { return nil }
 func (noGuide) NoteUnreachable(string)             {}
 
-// SetReachabilitySource makes the port ask g how members can be reached, from the next dial on.
+// SetReachabilitySource makes the endpoint ask g how members can be reached, from the next dial on.
 func (e *Endpoint) SetReachabilitySource(g ReachabilitySource) { e.guide.Store(&g) }
 
 func (e *Endpoint) currentGuide() ReachabilitySource { return *e.guide.Load() }
@@ -63,7 +63,7 @@ type path struct {
 	via   string // via is the code of the relay, or "" if the path needs none.
 	proxy bool
 
-	atOnce     bool // atOnce says that the path is tried together with the first one, without the usual delay.
+	atOnce     bool // atOnce says that a dial tries this path from its start, instead of waiting for other paths first.
 	onlyIfHung bool // onlyIfHung says that the path is tried while earlier paths hang, but not after they have all failed.
 
 	// open returns the connection. A relayed path calls answered as soon as the relay has answered, which can be long before
@@ -71,7 +71,8 @@ type path struct {
 	open func(ctx context.Context, answered func()) (net.Conn, error)
 }
 
-// A pathID identifies a path from one dial of a member to the next. The zero value identifies none.
+// A pathID identifies the address, proxy or relay through which a member is dialled, so that the next dial can
+// prefer the one that worked. The zero value identifies none.
 type pathID struct {
 	addr, via string
 	proxy     bool
@@ -81,7 +82,7 @@ func (w path) id() pathID { return pathID{addr: w.addr, via: w.via, proxy: w.pro
 
 func (w path) isRelayed() bool { return w.via != "" }
 
-// directPaths returns the paths to a member's addresses that need no relay.
+// directPaths returns the ways to dial a member at these addresses without a relay: directly, and through a web proxy if there is one.
 func (e *Endpoint) directPaths(addrs ...string) []path {
 	return addressPaths(e.network, e.proxy, e.routes.proxied.Load(), addrs)
 }
@@ -106,9 +107,9 @@ func addressPaths(network Network, proxy Proxy, proxyAtOnce bool, addrs []string
 	return paths
 }
 
-// relayedPaths returns the paths to the member id that lead through a relay, in the order in which they should be tried.
+// relayedPaths returns the ways to reach the member id through a balai that relays the connection, in the order to try them.
 func (e *Endpoint) relayedPaths(id string, stated Reachability) (paths []path) {
-	// If this node is itself a relay of the member, it can ask the member to dial back without troubling a third node.
+	// If the member keeps a connection to this node as its relay, this node can ask it to dial back, and needs no third node.
 	if e.relayServer.controlConnOf(id) != nil {
 		askToDialBack := func(ctx context.Context, _ func()) (net.Conn, error) { return e.requestDialBack(ctx, id) }
 		paths = append(paths, path{via: e.Self(), atOnce: stated.Closed, open: askToDialBack})
@@ -123,7 +124,8 @@ func (e *Endpoint) relayedPaths(id string, stated Reachability) (paths []path) {
 	for i := range relays {
 		// Each failed dial moves another relay to the front, so that one that hangs does not use up the caller's time every time.
 		relay := relays[(i+r.failures)%len(relays)]
-		// A member that cannot be dialled needs one relayed path at once. If a relay worked last time, orderPaths picks that one.
+		// A member that cannot be dialled directly needs one relay to be tried without delay. If a relay worked last time,
+		// it is that one (see orderPaths), and otherwise the first.
 		atOnce := stated.Closed && len(paths) == 0 && !lastUsedOtherRelay
 		callThroughRelay := func(ctx context.Context, answered func()) (net.Conn, error) {
 			return e.callThrough(ctx, relay, relayRequest{want: wantCall, to: id, onward: true}, answered)
@@ -162,8 +164,8 @@ func (e *Endpoint) directlyReachedRelays(except string) (relays []string) {
 	return relays
 }
 
-// orderPaths moves the paths that are tried at once to the front. The path that worked last time is one of them. So is the
-// first path, so that a member is reached directly again as soon as that is possible.
+// orderPaths sorts the ways to dial a member, so that those to try without delay come first. They include the one that
+// worked last time, and the first of the list, so that a member is reached directly again as soon as that is possible.
 func orderPaths(paths []path, lastWorked pathID) []path {
 	var immediate, delayed []path
 	for i, w := range paths {
@@ -263,9 +265,10 @@ func (r *pathRace) startNext(ctx context.Context) {
 	}()
 }
 
-// connect opens one path and runs the handshake on it.
+// connect opens a connection to a member on one path (direct, through a proxy or through a relay), and runs the TLS handshake on it.
 func (r *pathRace) connect(ctx context.Context, w path) (*Conn, error) {
-	// Every path is counted as answering exactly once, at the latest when open returns, so that it can always be subtracted.
+	// Each attempt adds 1 to r.answering exactly once, at the latest when open returns, so that the deferred
+	// subtraction is always right.
 	answered := sync.OnceFunc(func() { r.answering.Add(1) })
 	defer r.answering.Add(-1)
 	raw, err := w.open(ctx, answered)
@@ -316,7 +319,7 @@ func (r *pathRace) closeLosers() {
 	}
 }
 
-// routes remembers how the port's last dials of each member ended, so that the next dial can start with the best path.
+// routes remembers how the last dials of each member ended, so that the next dial can start with the address or relay that worked.
 type routes struct {
 	proxied atomic.Bool // proxied says that the last successful dial without a relay went through the web proxy.
 
@@ -324,15 +327,15 @@ type routes struct {
 	all map[string]route // all has the route of each member that was dialled, by balai code.
 }
 
-// A route is what the port remembers of its dials of one member. A successful dial resets all fields but last and direct.
+// A route is what the endpoint remembers of its dials of one member. A successful dial resets all fields but last and direct.
 type route struct {
-	last   pathID // last is the path of the last dial if that dial succeeded, and otherwise zero.
+	last   pathID // last is the address or relay that the last dial used if that dial succeeded, and otherwise zero.
 	direct bool   // direct says that the last dial succeeded without a relay.
 
 	attempts     []Attempt // attempts says how the last dial failed at each address.
 	firstFailure time.Time // firstFailure is when the current series of failed dials began.
 	lastFailure  time.Time // lastFailure is when the latest dial of that series failed.
-	relayFrom    time.Time // relayFrom is when the loss of a direct path stops counting as a brief outage.
+	relayFrom    time.Time // relayFrom is when to start asking relays after direct dials began to fail, as the outage may be brief.
 	failures     int       // failures counts the dials in a row that failed although relays were asked.
 	backoffUntil time.Time // backoffUntil is the time before which no other member is asked to relay to this one.
 }
@@ -367,7 +370,7 @@ func (e *Endpoint) noteDialSuccess(id string, used path) {
 
 // noteDialFailure remembers that a member was not reached on any path, and tells the ReachabilitySource.
 func (e *Endpoint) noteDialFailure(ctx context.Context, id string, askedRelays bool, err error) {
-	// A dial that its caller cancelled, or that ended because the port was closed, says nothing about the member.
+	// A dial that its caller cancelled, or that ended because this endpoint was closed, says nothing about the member.
 	if errors.Is(ctx.Err(), context.Canceled) || e.ctx.Err() != nil {
 		return
 	}

@@ -14,7 +14,7 @@ const (
 	KeeperKeep        Name = "Keeper/Keep"
 	PacketsFetch      Name = "Packets/Fetch"
 	CourierDeliver    Name = "Courier/Deliver"
-	InquiriesTell     Name = "Inquiries/Tell" // This node only makes this call, and never serves it. See Client.Tell.
+	InquiriesTell     Name = "Inquiries/Tell" // This node makes this call to deliver a message to another balai, but never serves it.
 	RelayCall         Name = "Relay/Call"
 	CustodyWitness    Name = "Custody/Witness"
 	TracingEvaluation Name = "Tracing/Evaluation"
@@ -29,12 +29,13 @@ func (n Name) path() string { return "/" + protoPackage + "." + string(n) }
 
 // A callPolicy says who may make a call, how large it may be, and what it costs the caller. Sizes and costs are in bytes.
 type callPolicy struct {
-	least      Standing // least is the lowest standing that a caller must have to make the call.
-	maxRequest int64    // maxRequest limits the size of all request messages of one call together.
+	// least is the least trusted kind of caller that may make the call: a replaced, a not yet listed or a current machine.
+	least      Standing
+	maxRequest int64 // maxRequest limits the size of all request messages of one call together.
 	maxAnswer  int64
-	cost       int64 // cost is what each call takes from the caller's Budget.
-	// An essential call is answered even if the caller's budget is used up, and is charged only when it is refused. Its
-	// handler has its own limit on what it stores: the ledger by the day, the backup peer by size, the courier by this budget.
+	cost       int64 // cost is how much each call counts against the calling balai's rate limit.
+	// An essential call is answered even if the caller has reached its rate limit, and counts against that limit only
+	// when it is refused. So the handler of such a call must itself limit how much it stores for the caller.
 	essential bool
 }
 
@@ -45,7 +46,8 @@ const (
 
 // calls has the policy of every call between members. The server refuses to start with a handler that is missing here.
 var calls = map[Name]callPolicy{
-	// A machine that was replaced may still fetch the ledger's signed events, because they prove to it that it must stop.
+	// A balai's old machine, which a restored one has replaced, may still fetch the ledger's signed events, because
+	// they prove to it that it must stop.
 	LedgerFetch: {least: Former, maxRequest: kiB, maxAnswer: MaxMessage, cost: kiB, essential: true},
 
 	// A machine that is being restored is not in the ledger yet. It needs these calls to fetch its backup and to enter the ledger.
@@ -54,7 +56,8 @@ var calls = map[Name]callPolicy{
 	StatusPing:      {least: Pending, maxRequest: kiB, maxAnswer: kiB, cost: kiB, essential: true},
 	KeeperKeep:      {least: Pending, maxRequest: MaxMessage, maxAnswer: MaxMessage, cost: kiB, essential: true},
 
-	// Only a member's current machine may make the remaining calls. CustodyWitness costs most, because it reads the whole ledger.
+	// Only the machine that the ledger lists for a balai may make the remaining calls. CustodyWitness counts most
+	// against the caller's rate limit, because answering it reads the whole ledger.
 	PacketsFetch:      {least: Current, maxRequest: kiB, maxAnswer: 1024 * miB, cost: kiB, essential: true},
 	CourierDeliver:    {least: Current, maxRequest: 260 * kiB, maxAnswer: kiB, cost: kiB, essential: true},
 	InquiriesTell:     {least: Current, maxRequest: 260 * kiB, maxAnswer: kiB, cost: kiB, essential: true},
@@ -68,13 +71,13 @@ var calls = map[Name]callPolicy{
 
 // A Budget limits how much work each member can cause this node through its calls, measured in bytes.
 type Budget interface {
-	// Affords reports whether the member has so many bytes left.
+	// Affords reports whether the member may still cause this many bytes of work before it reaches its rate limit.
 	Affords(member string, bytes int64) bool
 	Charge(member string, bytes int64)
 }
 
-// charges reports whether a call that ended with err is charged to the caller's budget. An answer that tells the caller to
-// try again later is free, because otherwise the retries would keep its budget empty for ever.
+// charges reports whether a call that ended with err counts against the caller's rate limit. An answer that tells
+// the caller to try again later is free, because otherwise the retries would keep it at the limit for ever.
 func (r callPolicy) charges(err error) bool {
 	refused := errors.Is(err, Invalid) || errors.Is(err, Forbidden) || errors.Is(err, NotFound)
 	if r.essential {

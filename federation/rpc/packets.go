@@ -14,7 +14,8 @@ import (
 	"serasi/federation/link"
 )
 
-// maxHandoffID is the most hex digits in the name of a packet, which may identify a handoff, a part of its file and a document.
+// maxHandoffID is the most hex digits in the name under which another balai requests a file. The name may combine
+// the ids of a transfer, of one part of its case file, and of a document.
 const maxHandoffID = 66
 
 // A Packet is a file that this node has opened in order to send it to another member, such as an encrypted case file.
@@ -24,7 +25,7 @@ type Packet struct {
 	Digest  [sha256.Size]byte // Digest is the SHA-256 of the whole Content, also if the caller fetches only its end.
 }
 
-// An Opener opens the packet that a caller asks for by name. The server closes the packet's Content after sending it.
+// An Opener opens the file that another balai asks to download by name. The server closes its Content after sending it.
 type Opener func(ctx context.Context, caller Caller, name string) (Packet, error)
 
 // HandlePackets returns the handler that sends encrypted case files. The handler does not check who may have which file, so
@@ -64,8 +65,8 @@ type inMemory struct{ *bytes.Reader }
 
 func (inMemory) Close() error { return nil }
 
-// sendPacket sends a header with the packet's size and digest, and then its content from offset on. A caller whose download
-// was interrupted passes the number of bytes that it already has.
+// sendPacket sends a header with a file's size and SHA-256, and then its content from offset on. A caller whose
+// download was interrupted passes the number of bytes that it already has.
 func (x *exchange) sendPacket(open Opener, name string, offset uint64) error {
 	p, err := open(x.stream.Context(), x.caller, name)
 	if err != nil {
@@ -89,8 +90,8 @@ func (x *exchange) sendPacket(open Opener, name string, offset uint64) error {
 	return x.sendChunks(io.LimitReader(p.Content, p.Size-int64(offset)))
 }
 
-// sendChunks sends content in small messages. A broken connection loses the message that is under way, and at 32 kbit/s even
-// one of this size takes two seconds.
+// sendChunks sends content in small messages, because a broken connection loses the message that is under way, and
+// at 32 kbit/s even a small one takes two seconds.
 func (x *exchange) sendChunks(content io.Reader) error {
 	for {
 		// Each chunk needs its own buffer, because gRPC may still read the buffer after Send has returned.
@@ -111,7 +112,7 @@ func (x *exchange) sendChunks(content io.Reader) error {
 	}
 }
 
-// isHandoffID reports whether s has the form of a packet's name: lower-case hex, of at most maxHandoffID digits.
+// isHandoffID reports whether s is a valid name for a file of a transfer: lower-case hex, of at most maxHandoffID digits.
 func isHandoffID(s string) bool {
 	if s == "" || len(s) > maxHandoffID {
 		return false
@@ -123,20 +124,20 @@ func isHandoffID(s string) bool {
 	return hex.EncodeToString(b) == s
 }
 
-// PacketInfo is the header that the sending node announces before a packet's content.
+// PacketInfo is the header that the sending node announces before the content of a downloaded file.
 type PacketInfo struct {
 	Size   int64
-	Digest [32]byte // Digest is the SHA-256 of the whole packet.
+	Digest [32]byte // Digest is the SHA-256 of the whole file.
 }
 
-// FetchPacket downloads the encrypted case file of a handoff from node, starting at offset, and writes it to w. It returns
-// the number of bytes written, also after an error. To resume, call it again with offset increased by that number.
+// FetchPacket downloads the encrypted case file of a transfer from node, starting at offset, and writes it to w. It
+// returns the number of bytes written, also after an error. To resume, call it again with offset increased by that number.
 //
-// Before the first byte is written, accept is called with the packet's header, and its error ends the call. FetchPacket does
-// not check the digest, because it may see only a part of the packet. The caller must check it, or use Download.
+// Before the first byte is written, accept is called with the file's size and digest, and its error ends the call. FetchPacket
+// does not check the digest, because it may see only a part of the file. The caller must check it, or use Download.
 //
-// The error is Forbidden if this node is not the handoff's destination, NotFound if there is no such packet, Invalid if offset
-// is beyond its end, and Unavailable if the connection broke and the download can be resumed.
+// The error is Forbidden if this node is not the transfer's destination, NotFound if there is no such file,
+// Invalid if offset is beyond its end, and Unavailable if the connection broke and the download can be resumed.
 func (c *Client) FetchPacket(
 	ctx context.Context, node, handoff string, offset int64, w io.Writer, accept func(PacketInfo) error,
 ) (int64, error) {
@@ -167,7 +168,7 @@ func (r callPolicy) checkAnswer(p PacketInfo) error {
 
 type fetchRequest interface{ GetOffset() uint64 }
 
-// fetch sends a request for a packet, has accept check the header of the answer, and writes the content to w.
+// fetch requests a file from another node, has accept check its announced size and digest, and writes the content to w.
 func (c *Client) fetch(
 	ctx context.Context, node string, call Name, r fetchRequest, w io.Writer, accept func(PacketInfo) error,
 ) (int64, error) {
@@ -200,7 +201,7 @@ func (c *Client) fetch(
 	return receiveChunks(node, in, info.Size-offset, w)
 }
 
-// parsePacketHeader checks the header of a packet that was requested from offset on.
+// parsePacketHeader checks the size and digest that the sender announces for a file that was requested from offset on.
 func parsePacketHeader(h *federationpb.PacketHeader, offset int64) (PacketInfo, error) {
 	size := int64(h.GetSize())
 	hasDigest := len(h.GetDigest()) == sha256.Size
@@ -210,7 +211,7 @@ func parsePacketHeader(h *federationpb.PacketHeader, offset int64) (PacketInfo, 
 	return PacketInfo{Size: size, Digest: [sha256.Size]byte(h.GetDigest())}, nil
 }
 
-// receiveChunks writes the content of a packet to w. It fails unless the sender sends exactly want bytes, and never writes more.
+// receiveChunks writes a downloaded file's content to w. It fails unless the sender sends exactly want bytes, and never writes more.
 func receiveChunks(node string, in grpc.ClientStream, want int64, w io.Writer) (got int64, err error) {
 	for {
 		part := new(federationpb.PacketPart)

@@ -10,20 +10,20 @@ import (
 	"serasi/node/domain/data/writehook"
 )
 
-// A Guard runs a use case in a transaction, with an access check before it and an entry in the audit log after it. If
-// access is denied, the audit log records that too.
+// A Guard runs one operation of a user in a database transaction, with an access check before it and an entry in
+// the audit log after it. If access is denied, the audit log records that too.
 //
-// In its methods, by is the user who acts, act is the permission that the use case needs, and what names the use case in
-// the audit log.
+// In its methods, by is the user who acts, act is the permission that the operation needs, and what names the
+// operation in the audit log.
 type Guard struct {
 	Store      Store
 	Authorizer Authorizer
 	Trail      AuditTrail
 }
 
-// Read checks a permission that concerns no particular case, runs f on a snapshot, and then writes the audit entry.
-// The caller may show what f has read only if Read returns nil, because only then is the entry on disk. Within an
-// auditbatch.Batch, the caller must also wait until the batch is committed.
+// Read checks a permission that concerns no particular case, runs f on a snapshot of the database, and then writes an
+// audit entry. The caller may show what f has read only if Read returns nil, because only then is the entry on disk. If
+// ctx collects audit entries for one shared commit (an auditbatch.Batch), the caller must also wait for that commit.
 func (g Guard) Read(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
 	return g.ReadVia(ctx, by, act, what, onNoCase(act, f))
 }
@@ -34,12 +34,12 @@ func (g Guard) Write(ctx context.Context, by Actor, act Action, what string, f f
 	return g.WriteVia(ctx, by, act, what, onNoCase(act, f))
 }
 
-// ReadCase is like [Guard.Read], but checks the permission for one case and passes that case to f.
+// ReadCase checks the user's permission for one case, runs f with that case on a snapshot, and audits the read as [Guard.Read] does.
 func (g Guard) ReadCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*GuardedTx, Case) error) error {
 	return g.ReadVia(ctx, by, act, what, onCase(act, id, f))
 }
 
-// WriteCase is like [Guard.Write], but checks the permission for one case and passes that case to f.
+// WriteCase checks the user's permission for one case, and runs f with that case in a write transaction that includes the audit entry.
 func (g Guard) WriteCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*GuardedTx, Case) error) error {
 	return g.WriteVia(ctx, by, act, what, onCase(act, id, f))
 }
@@ -63,29 +63,31 @@ func onCase(act Action, id CaseID, f func(*GuardedTx, Case) error) func(*Guarded
 	}
 }
 
-// ReadVia is like [Guard.Read], but f makes the access check itself, for example after it has looked up which case is meant.
-// If f returns nil without having passed a check, ReadVia fails.
+// ReadVia runs f on a snapshot and audits the read as [Guard.Read] does, but leaves the access check to f, which
+// may first have to look up which case is meant. If f returns nil without having passed a check, ReadVia fails.
 func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
 	r := &GuardedTx{authorizer: g.Authorizer, by: by, Line: by.Did(act, what)}
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
 		return g.auditIfDenied(ctx, r, err)
 	}
 	r.Line.Cases = r.Shown(ctx)
-	// This call marks the entry's own case as audited in the batch, so that a list on the same page does not name it again.
+	// The result is not needed: the call notes that this case now has an audit entry, so that a list of cases on the
+	// same web page does not log the case a second time.
 	r.isFirstRead(ctx, r.Line.Case)
 	// The audit entry gets a transaction of its own, so that a slow read never holds up the store's single writer.
 	return auditbatch.Write(ctx, g.Store, func(tx Tx) error { return g.recordAll(tx, r) })
 }
 
-// WriteVia is like [Guard.Write], but f makes the access check itself. If f returns nil without having passed a check,
-// WriteVia fails and stores nothing.
+// WriteVia runs f in a write transaction that includes the audit entry, but leaves the access check to f. If f
+// returns nil without having passed a check, WriteVia fails and stores nothing.
 func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
 	r := &GuardedTx{authorizer: g.Authorizer, by: by, Line: by.Did(act, what)}
 	err := g.Store.Update(ctx, func(tx Tx) error {
 		if err := r.runWrite(ctx, tx, f); err != nil {
 			return err
 		}
-		// The audit entry of a change is committed with the change, so it must not rely on a batch that ctx may carry.
+		// With ctx, Shown could leave out cases whose audit entries wait for a later commit. The entry of a
+		// change is committed with the change, and must be complete by itself.
 		r.Line.Cases = r.Shown(context.Background())
 		return g.recordAll(tx, r)
 	})
@@ -95,9 +97,9 @@ func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, 
 	return nil
 }
 
-// Peek is like [Guard.ReadVia], but writes an audit entry only if access is denied, or if f has read the files of listed
-// cases. It is for a read that prepares a write with its own entry, and for lists that name no person. A test in
-// node/tests/architecture lists every caller.
+// Peek runs f on a snapshot, and f must make an access check. It writes an audit entry only if access is denied,
+// or if f has read case files to show them in a list. It is for a read that prepares a write with its own audit
+// entry, and for lists that name no person. A test in node/tests/architecture lists every caller.
 func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
 	r := &GuardedTx{authorizer: g.Authorizer, by: by, Line: by.Did(act, what)}
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
@@ -128,8 +130,8 @@ func (g Guard) ViewImpersonal(f func(Tx) error) error {
 	return g.Store.View(func(tx Tx) error { return f(&GuardedTx{tx: tx}) })
 }
 
-// ForReading returns a Guard for use cases that only read, although they check a permission to change something. With it, an
-// API token needs only the scope "read", and a user is not asked to prove their identity again.
+// ForReading returns a Guard for operations that only read, but require a permission to change something. With it,
+// an API token needs only the scope "read", and a user is not asked to prove their identity again.
 func (g Guard) ForReading() Guard {
 	if gate, ok := g.Authorizer.(readChecker); ok {
 		g.Authorizer = readingAuthorizer{gate}
@@ -147,7 +149,7 @@ func (g readingAuthorizer) Check(tx Tx, by Actor, act Action, c *Case) error {
 	return g.CheckRead(tx, by, act, c)
 }
 
-// run calls the use case f. It fails if f has passed no access check, so that a forgotten check cannot go unnoticed.
+// run calls f in the transaction tx. It fails if f has passed no access check, so that a forgotten check cannot go unnoticed.
 func (g *GuardedTx) run(tx Tx, f func(*GuardedTx) error) error {
 	g.tx = tx
 	if err := f(g); err != nil {
@@ -159,18 +161,19 @@ func (g *GuardedTx) run(tx Tx, f func(*GuardedTx) error) error {
 	return nil
 }
 
-// runWrite calls the use case f in a write transaction. If ctx carries a write hook, the hook runs around f in that transaction.
+// runWrite calls f in a write transaction. If the caller has put a hook into ctx, for example to make this a dry
+// run, the hook runs around f in that transaction.
 func (g *GuardedTx) runWrite(ctx context.Context, tx Tx, f func(*GuardedTx) error) error {
 	g.check = writehook.ReadCheckFrom(ctx)
 	hook := writehook.From[*GuardedTx](ctx)
 	if hook == nil {
 		return g.run(tx, f)
 	}
-	// The hook has its own GuardedTx, so that its access checks do not stand in for those of the use case.
+	// The hook gets its own GuardedTx, so that an access check that it passes does not hide one that f has forgotten.
 	return hook(&GuardedTx{tx: tx, authorizer: g.authorizer, by: g.by}, func() error { return g.run(tx, f) })
 }
 
-// recordAll writes the audit entry of a use case, and one more for each further case or handoff that it has touched.
+// recordAll writes the audit entry of an operation, and one more for each further case or transfer that the operation has touched.
 func (g Guard) recordAll(tx Tx, r *GuardedTx) error {
 	if err := g.Record(tx, r.Line); err != nil {
 		return err
@@ -189,9 +192,9 @@ func (g Guard) recordAll(tx Tx, r *GuardedTx) error {
 	return nil
 }
 
-// auditIfDenied returns the error of a failed use case. If the cause was a denied access, it first records the denial.
+// auditIfDenied returns the error of a failed operation. If the cause was a denied access, it first records that in the audit log.
 func (g Guard) auditIfDenied(ctx context.Context, r *GuardedTx, err error) error {
-	// If the use case opened one case and was then denied another, the audit entry must name the denied one.
+	// If the operation opened one case and was then denied another, the audit entry must name the denied one.
 	if r.refused.Case != "" && r.Line.Case != "" {
 		r.Line.Case, r.Line.Person = r.refused.Case, r.refused.Person
 	}

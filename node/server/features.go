@@ -9,7 +9,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// services are the use cases of a node. Each part is declared in the wiring file of its folder.
+// services holds the objects that implement the node's features. Each embedded struct covers one folder of the
+// source tree, and is declared in the file of this package that is named after that folder, such as wire_care.go.
 type services struct {
 	platformServices
 	clusterServices
@@ -21,12 +22,13 @@ type services struct {
 	webServices
 	serverServices
 
-	features      []feature.Feature     // see register
-	allTableHooks feature.TableHookList // the table hooks of all features, set by checkFeatures
+	features []feature.Feature // features lists every feature that was passed to Node.register.
+	// allTableHooks has the callbacks with which the features search, erase and expire rows of their tables. checkFeatures sets it.
+	allTableHooks feature.TableHookList
 }
 
-// openServices creates each service after those that it calls, which is why the folders take turns.
-// A new feature needs no line here: the step that is named after its folder, such as openCare, opens it.
+// openServices creates the services of all features, each after the services that it calls. A new feature needs no
+// line here: add it to the step that is named after its source folder, such as openCare for node/care.
 func (n *Node) openServices() error {
 	return runSteps(
 		n.openTracer,
@@ -59,11 +61,12 @@ func (n *Node) openServices() error {
 		n.openReferrals,
 		n.openAPI,
 
-		n.openDataRights, // comes last, because it collects the shares of all other features
+		n.openDataRights, // This step comes last, because it needs every other feature's record of who was sent a person's data.
 	)
 }
 
-// register makes the node call the hooks of f. OnWrite is called from now on, and the other hooks once all features are open.
+// register makes the node call the callbacks that a feature returns from Hooks. The callback for database writes
+// (OnWrite) is called from now on, and the others once all features are open.
 func (n *Node) register(f feature.Feature) {
 	n.features = append(n.features, f)
 	if onWrite := f.Hooks().OnWrite; onWrite != nil {
@@ -71,9 +74,9 @@ func (n *Node) register(f feature.Feature) {
 	}
 }
 
-// featuresInHookOrder returns the registered features in the order in which they handle an event or an erasure.
-// A later feature sees what an earlier one wrote in the same transaction, so the listed ones keep their places.
-// A new feature needs no place in the list: it follows them, in the order of registration.
+// featuresInHookOrder returns the features in the order in which the node tells them of an event or of the erasure of
+// a person's data. The order matters, because a later feature sees what an earlier one wrote in the same transaction.
+// Features that the list below omits come last, in the order of their registration, so a new one need not be added.
 func (n *Node) featuresInHookOrder() []feature.Feature {
 	listed := []feature.Feature{
 		n.cases, n.peerQueue, n.handoffs, n.letters, n.programmes, n.outreach, n.registers, n.reports, n.national, n.imports,
@@ -90,8 +93,8 @@ func (n *Node) featuresInHookOrder() []feature.Feature {
 	return slices.SortedStableFunc(slices.Values(n.features), func(a, b feature.Feature) int { return place(a) - place(b) })
 }
 
-// checkFeatures connects the event handlers and table hooks of all features. It refuses to start the node if a
-// feature has no handler for an event, or if a table's declaration asks for a hook that no feature has.
+// checkFeatures collects the event handlers of all features, and their callbacks for database tables. It refuses to start the node
+// if a feature lacks a handler for an event, or if a table needs a callback, such as one that deletes expired rows, and has none.
 func (n *Node) checkFeatures() error {
 	features, tables := n.featuresInHookOrder(), table.All()
 	n.allTableHooks = feature.TableHooksOf(features...)
@@ -101,5 +104,6 @@ func (n *Node) checkFeatures() error {
 	return n.folder.Facts.Reach(features...)
 }
 
-// tableHooks is a callback for the features that are opened before checkFeatures has collected the hooks.
+// tableHooks returns the callbacks with which all features search, erase and expire their rows. That list is
+// complete only after all features are open, so a feature that needs it is given this method to call later.
 func (n *Node) tableHooks() feature.TableHookList { return n.allTableHooks }

@@ -32,7 +32,7 @@ import (
 	"serasi/replication"
 )
 
-// Node is a balai's node. No part of it knows the Node: each part is given the parts that it needs.
+// Node is the running server of one balai, with all its parts. No part refers back to the Node: each is given only what it needs.
 type Node struct {
 	folder     *datadir.Folder
 	member     *member.Member
@@ -41,18 +41,18 @@ type Node struct {
 
 	services
 
-	// serve collects these for the HTTP ports.
+	// calls and sections are the REST endpoints and the web pages of all features, collected for the HTTP servers.
 	calls    []staffapi.Calls
 	sections []web.Section
 
 	logTail   *monitor.LogTail
 	fatal     chan error // holds the first error that makes the node stop
 	startWait *startWait
-	ground    *practiceGround // nil, unless this node is the training copy inside another node
+	ground    *practiceGround // ground is nil unless this node is the practice copy that a real node runs for training its staff.
 }
 
-// ErrRejoin means that the Raft files of this node are unusable, and that a majority without this node has all its
-// events. Call member.RejoinUnattended, which keeps all cases, and open the node again.
+// ErrRejoin means that this node's Raft files are unusable, and that a majority of the other nodes has every
+// ledger event that it had. Call member.RejoinUnattended, which keeps all cases, and open the node again.
 var ErrRejoin = errors.New("node: must rejoin the ledger under a new raft id")
 
 // Open starts what a node needs to work alone, and its part in the federation if it has been admitted. The features
@@ -112,14 +112,15 @@ func newNode(cfg datadir.Config, ground *practiceGround) (*Node, error) {
 	return n, nil
 }
 
-// checkData suspends access, as after a restore, if the data folder is a copy. It must run before any feature writes.
+// checkData detects a data folder that was copied from elsewhere. A copy may be out of date and admit users who were
+// locked out since, so access is then suspended, as after a restore from a backup. It must run before any feature writes.
 func (n *Node) checkData() error { return n.folder.NoticeCopy() }
 
-// repairLedger rebuilds the ledger's files if an earlier run found them damaged. Raft itself starts in openPorts,
-// because the calls of other balai need the features.
+// repairLedger rebuilds the ledger's files if an earlier run found them damaged. Raft itself starts later, in
+// openPorts, because the node can answer other balai only once its features are open.
 func (n *Node) repairLedger() error { return n.member.RepairLedger() }
 
-// openFeatures creates the use cases, and then the services that watch them and back them up.
+// openFeatures creates the node's features, and then the services that monitor, maintain and back them up.
 func (n *Node) openFeatures() error {
 	return runSteps(
 		n.openServices,
@@ -146,7 +147,7 @@ func (n *Node) Run(ctx context.Context) error {
 
 	select {
 	case <-ctx.Done():
-		// Only crashes count as a sign of trouble, so a clean stop removes the record of its start.
+		// The node records each start in order to notice repeated crashes. This stop is no crash, so its start is taken off that record.
 		n.folder.ForgetStart()
 		workers.Wait()
 		n.shutDown(ctx)
@@ -160,8 +161,8 @@ func (n *Node) Run(ctx context.Context) error {
 
 // startWorkers starts every goroutine of a running node. They all end with ctx.
 func (n *Node) startWorkers(ctx context.Context, workers *sync.WaitGroup) {
-	// The housekeeper closes started after its first pass over all cases. Other work that reads every case or every
-	// handoff waits for that, because it would slow the start down.
+	// started is closed after the background maintenance has made its first pass over all cases. Other work that reads
+	// every case or every transfer waits for that, because it would slow the start down.
 	started := make(chan struct{})
 	loadIndexes := n.housekeeper.Indexes.BeginLoad()
 	n.handoffs.AlignAfter(started)
@@ -191,8 +192,8 @@ func (n *Node) startWorkers(ctx context.Context, workers *sync.WaitGroup) {
 	})
 }
 
-// runUntilReplaced runs all work that acts in the balai's name: towards other balai, partners, the public and the
-// folder of backups. If the balai is restored on another machine, this machine must leave that work to the new one.
+// runUntilReplaced runs all background work that has effects outside this machine, such as calls to other balai and backups.
+// It stops that work if the balai is restored from a backup on another machine, so that two machines never act as one balai.
 func (n *Node) runUntilReplaced(nodeCtx context.Context, started <-chan struct{}) {
 	if n.member.IsReplaced() {
 		n.startWait.end(nodeCtx)
@@ -212,7 +213,8 @@ func (n *Node) runUntilReplaced(nodeCtx context.Context, started <-chan struct{}
 	workers.Go(func() { n.backups.Run(ctx) })
 	workers.Go(func() { n.peerBackups.AskAtStart(ctx, func() { n.startWait.end(nodeCtx) }) })
 	workers.Go(func() {
-		// The node sends nothing to its backup peers until it has asked them whether its disk was reverted.
+		// Other balai keep backups of this node. It sends them nothing until it has asked them whether its own disk was
+		// reverted to an older state.
 		<-started
 		<-n.startWait.over
 		n.peerBackups.Run(ctx)
@@ -233,8 +235,8 @@ func (n *Node) runUntilReplaced(nodeCtx context.Context, started <-chan struct{}
 // shutdownLimit is how long a clean stop waits for other balai. The service manager allows a minute.
 const shutdownLimit = 10 * time.Second
 
-// shutDown tells the other members that this node stops, hands over the Raft leadership, and sends the last changes
-// to the backup peers.
+// shutDown tells the other balai that this node stops, hands over the Raft leadership, and sends the last changes
+// to the balai that keep its backups.
 func (n *Node) shutDown(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownLimit)
 	defer cancel()
@@ -269,7 +271,8 @@ func (n *Node) reopenInNewZone() {
 	time.AfterFunc(time.Second, func() { n.fail(fmt.Errorf("its time zone was corrected: %w", member.ErrAgain)) })
 }
 
-// withRemedy adds member.ErrAgain or ErrRejoin to an error of the ledger, which tells the caller how to recover.
+// withRemedy tells the caller how to recover from a failure of the Raft ledger. It adds member.ErrAgain to err if
+// reopening the node helps, and ErrRejoin if the node must join Raft again under a new id.
 func withRemedy(err error) error {
 	switch {
 	case errors.Is(err, replication.ErrRestart):
@@ -281,8 +284,8 @@ func withRemedy(err error) error {
 	}
 }
 
-// Adjust applies the settings that a running node can change: the budget of ledger proposals, relaying for other
-// balai, the disk space to keep free, and the certificates of both HTTP ports. It ignores the rest of cfg.
+// Adjust applies the settings that can change without a restart: the rate limit for ledger commands, relaying for
+// other balai, the disk space to keep free, and the certificates of both HTTP ports. It ignores the rest of cfg.
 // If a certificate cannot be used, the error is Invalid and the other settings stay as they were.
 func (n *Node) Adjust(cfg datadir.Config) error {
 	if err := n.reloadCertificates(cfg); err != nil {
@@ -302,7 +305,7 @@ func (n *Node) reloadCertificates(cfg datadir.Config) error {
 	if n.folder.Config.InsecureHTTP {
 		return nil
 	}
-	// The public port's files are checked first, so that a bad one does not leave the staff's port changed.
+	// The certificate of the public website is checked first, so that a bad one does not leave only the staff's certificate replaced.
 	if err := httpserver.CheckPublicFiles(cfg.Public); err != nil {
 		return unusable("public-certificate", err)
 	}
@@ -315,13 +318,13 @@ func (n *Node) reloadCertificates(cfg datadir.Config) error {
 	return nil
 }
 
-// Code returns the code of the balai.
+// Code returns the short code that identifies this node's balai.
 func (n *Node) Code() string { return string(n.folder.ID.Code) }
 
-// URL returns the address of the staff's port.
+// URL returns the address at which staff reach this node's web pages and REST API.
 func (n *Node) URL() string { return n.staffPort.URL() }
 
-// Addr returns the address of the port between balai, or "" if the node is not a member yet.
+// Addr returns the address on which this node listens for other balai, or "" if it has not joined their federation yet.
 func (n *Node) Addr() string {
 	if endpoint := n.linkPort(); endpoint != nil {
 		return endpoint.Addr().String()
@@ -336,10 +339,10 @@ func (n *Node) linkPort() *link.Endpoint {
 	return nil
 }
 
-// Status returns the state of Raft, the disk, the clock and the outbox. It checks no permission.
+// Status returns the state of Raft, the disk, the clock and the queue of commands for the ledger. It checks no permission.
 func (n *Node) Status(ctx context.Context) (staffapi.Status, error) { return n.monitor.Status(ctx) }
 
-// StoreStats returns what the store has done since the start.
+// StoreStats returns the statistics of the node's database since it was opened.
 func (n *Node) StoreStats() store.Stats { return n.folder.DB.Stats() }
 
 // Checkup returns the findings of the health checks about this node and the other members. It checks no permission.

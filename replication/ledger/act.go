@@ -1,64 +1,66 @@
 package ledger
 
-// Act is the type of a command. The numbers are signed and stored, so a new act gets a new number and none is ever changed.
+// Act is the type of a ledger command. The numbers are part of signed and stored commands, so none may ever change.
 type Act uint8
 
-// These acts change the federation or its members. A quorum is the number of federation officers who must sign a decision.
+// These commands change the federation of balai or its members. Officers are the people who govern the federation
+// by signing decisions, and a quorum is the number of them who must sign one.
 const (
 	Genesis  Act = 1  // The founding balai create the federation.
-	Invite   Act = 2  // A member allows the balai with a given code to ask to join.
+	Invite   Act = 2  // A member allows a new balai to ask to join the federation.
 	Request  Act = 3  // The inviting member files the invited balai's request to join, with its keys.
-	Approve  Act = 4  // Any member records one officer's signature on a motion.
-	Activate Act = 5  // Any member admits a balai whose request a quorum of officers has signed.
-	Rotate   Act = 6  // A member replaces its own signing, TLS or sealing key.
-	Suspend  Act = 7  // Two officers bar a member from commands and connections for 72 hours.
-	Revoke   Act = 8  // A quorum of officers bars a member permanently.
+	Approve  Act = 4  // Any member records the signature of one federation officer on a proposed decision.
+	Activate Act = 5  // Any member admits a new balai, once enough federation officers have signed its request to join.
+	Rotate   Act = 6  // A member replaces its own signing, TLS or encryption key.
+	Suspend  Act = 7  // Two federation officers bar a balai from sending commands and connecting for 72 hours.
+	Revoke   Act = 8  // A quorum of the federation's officers expels a balai permanently.
 	Relocate Act = 9  // A member changes its own network address.
-	Succeed  Act = 10 // A quorum of officers merges one balai into another.
+	Succeed  Act = 10 // A quorum of the federation's officers merges one balai into another.
 	Renew    Act = 11 // A member that was restored from a backup returns with a new Raft id.
-	Anchor   Act = 12 // A member records the latest hash of its audit log, so that later changes to that log show.
-	Seat     Act = 13 // A voter changes the set of Raft voters within the limits of seatByRule, or a quorum of officers does.
-	Council  Act = 14 // A quorum of officers changes the list of officers, the quorum or the number of voter seats.
-	Switch   Act = 15 // A quorum of officers puts a new version of the ledger's rules in force.
+	Anchor   Act = 12 // A member records the latest hash of its audit log, so that later tampering with that log can be detected.
+	Seat     Act = 13 // A voter changes the set of Raft voters within fixed limits, or a quorum of the federation's officers does.
+	Council  Act = 14 // A quorum of the federation's officers changes who the officers are, their quorum or the number of Raft voters.
+	Switch   Act = 15 // A quorum of the federation's officers puts a new version of the ledger's rules in force.
 	Tick     Act = 16 // A voter advances the ledger's time, so that deadlines also pass while nothing else happens.
-	Resume   Act = 17 // The ledger itself ends a suspension whose time is over.
-	Reassign Act = 18 // A quorum of officers gives a case to another balai, after its custodian was silent for longer than Lease.
-	Recover  Act = 19 // A quorum of officers lets one surviving node start a new Raft group after most voters were lost.
-	Leave    Act = 20 // A member that is responsible for no case or handoff leaves the federation.
-	SetBack  Act = 21 // A quorum of officers resets the ledger's time to the voters' clocks after it has jumped ahead.
-	Void     Act = 22 // A quorum of officers invalidates what a member's retired keys signed from a given event on.
+	Resume   Act = 17 // The ledger itself lets a temporarily barred balai take part again when its time is over.
+	Reassign Act = 18 // The federation's officers give a case to another balai, because the responsible one has long been silent.
+	Recover  Act = 19 // The federation's officers let one surviving node start a new Raft group after most voters were lost.
+	Leave    Act = 20 // A balai that has no case and no open transfer or referral in the ledger leaves the federation.
+	SetBack  Act = 21 // The federation's officers reset the ledger's time to the voters' clocks after it has jumped ahead.
+	Void     Act = 22 // The federation's officers invalidate what a balai's replaced keys signed from a given ledger event on.
 )
 
-// These acts are the steps of a handoff, which is a transfer or a referral. The table in moves.go says who may take each step.
+// These commands are the steps of a handoff, which is either the transfer of a case or a referral for a service while
+// the case stays where it is. The table in moves.go says whether the sending or the receiving balai may take each step.
 const (
 	Offer         Act = 32
 	Accept        Act = 33
-	Wait          Act = 34 // The destination puts the person on its waiting list.
+	Wait          Act = 34 // The receiving balai puts the person on its waiting list.
 	Ask           Act = 35
 	Answer        Act = 36
 	Decline       Act = 37
 	Redirect      Act = 38
 	Withdraw      Act = 39
-	Expire        Act = 40 // The ledger itself ends an offer that was not answered in time.
+	Expire        Act = 40 // The ledger itself ends a transfer or referral that the receiving balai has not answered in time.
 	Depart        Act = 41
-	Cancel        Act = 42 // The source asks to cancel a transfer that the destination has already accepted.
+	Cancel        Act = 42 // The sending balai asks to cancel a transfer that the receiving balai has already accepted.
 	ConfirmCancel Act = 43
 	Lapse         Act = 44 // The ledger itself ends an accepted transfer whose person did not arrive in time.
-	Receive       Act = 45 // The destination confirms the arrival. This is the only step of a handoff that moves custody.
-	Start         Act = 46 // The destination of a referral starts or resumes the service.
+	Receive       Act = 45 // The receiving balai confirms the person's arrival. No other step makes it responsible for the case.
+	Start         Act = 46 // The balai to which a person was referred starts or resumes the service.
 	Hold          Act = 47
-	Report        Act = 48 // The destination of a referral reports the outcome.
-	Close         Act = 49 // The source of a referral confirms that it has read the outcome.
-	Deliver       Act = 50 // The destination's node confirms that it has received the offer. The stage does not change.
-	Read          Act = 51 // One side confirms that it has read the other side's last message. The stage does not change.
-	Fade          Act = 52 // The ledger itself deletes the last message of an ended handoff that nobody has read in time.
+	Report        Act = 48 // The balai to which a person was referred reports the outcome of the service.
+	Close         Act = 49 // The balai that referred a person confirms that it has read the outcome of the service.
+	Deliver       Act = 50 // The receiving balai's node confirms that a proposed transfer or referral has reached it.
+	Read          Act = 51 // One balai of a transfer or referral confirms that it has read the other's last message.
+	Fade          Act = 52 // The ledger itself deletes the last message of an ended transfer or referral if it stays unread too long.
 )
 
-// introducedIn maps an act to the ledger version that added it. An act that is missing here exists in every version.
+// introducedIn maps a type of command to the version of the ledger's rules that added it. Unlisted types exist in every version.
 var introducedIn = map[Act]uint16{Leave: 2, SetBack: 3, Void: 4}
 
-// MinVersion returns the lowest ledger version that allows an act on a kind of subject. A node signs its commands with that
-// version, so that members that were not upgraded yet can still read them.
+// MinVersion returns the lowest version of the ledger's rules that allows a type of command on a kind of record. A
+// node puts that version into its commands, so that nodes that were not upgraded yet can still read them.
 func MinVersion(a Act, on SubjectKind) uint16 {
 	if a == Reassign && on == OfHandoff {
 		return 2
@@ -85,7 +87,7 @@ func (a Act) String() string {
 	return "unknown act"
 }
 
-// ParseAct returns the act with that name.
+// ParseAct returns the type of command that has this name, such as "offer", or false if there is none.
 func ParseAct(name string) (Act, bool) {
 	for a, s := range actNames {
 		if s == name {
@@ -99,38 +101,38 @@ func ParseAct(name string) (Act, bool) {
 // none is ever changed.
 type Reason uint8
 
-// The reasons below Malformed are temporary: the same command may succeed later. The others are final; see [Reason.Final].
+// The reasons with a lower number than Malformed are temporary: the same command may succeed later. The others are permanent.
 const (
 	NotRefused     Reason = 0
 	NoFederation   Reason = 1 // The federation is not founded yet, so the ledger accepts only a Genesis command.
-	NotInForce     Reason = 2 // The command has a newer version than the one that is in force.
+	NotInForce     Reason = 2 // The command needs a newer version of the ledger's rules than the federation uses.
 	UnknownKey     Reason = 3 // The signing key belongs to no member, though it may be admitted later.
 	ActorSuspended Reason = 4
 	PeerNotActive  Reason = 5  // The other balai that the command names is not an active member now.
-	LeaseNotOver   Reason = 6  // The case cannot be reassigned, because its custodian was heard from within Lease.
+	LeaseNotOver   Reason = 6  // The case cannot go to another balai: the responsible one has not been silent long enough.
 	TooSoon        Reason = 7  // The voters changed too recently, or the command names a date that is still too far ahead.
-	OverBudget     Reason = 8  // The member has sent more commands than its budget allows for now.
+	OverBudget     Reason = 8  // The balai has sent more commands than its rate limit allows for now.
 	NotYet         Reason = 9  // The command depends on something that is not in the ledger yet.
-	TooManyOpen    Reason = 10 // The member has too many open invitations, or the officer too many open motions.
-	StillNeeded    Reason = 11 // The balai cannot leave, because it is responsible for a case or a handoff, or is the only voter.
+	TooManyOpen    Reason = 10 // The balai has too many open invitations, or an officer too many decisions that still lack signatures.
+	StillNeeded    Reason = 11 // The balai cannot leave: it has a case or an open transfer or referral, or is the only voter.
 
 	Malformed       Reason = 32
 	WrongFederation Reason = 33
 	BadSignature    Reason = 34
-	KeyRetired      Reason = 35 // The signing key was replaced, or its member was revoked.
+	KeyRetired      Reason = 35 // The signing key was replaced, or its balai was expelled from the federation.
 	IDTaken         Reason = 36 // A different command of the same member already has this id.
-	MovedOn         Reason = 37 // Another command has changed the subject meanwhile, so Command.Prev is out of date.
-	NotYours        Reason = 38 // The act belongs to the other side, or the member is no party to the subject.
-	NotNow          Reason = 39 // The act is not allowed at the subject's current stage.
+	MovedOn         Reason = 37 // Another command has changed the same record since the sender last saw it, so this one is out of date.
+	NotYours        Reason = 38 // This balai may not take the step: it is the other balai's, or this balai is not involved at all.
+	NotNow          Reason = 39 // The command is not allowed in the current state of the transfer or other record that it changes.
 	OldSealKey      Reason = 40 // The payload is encrypted for a key that the recipient has replaced. The sender must encrypt it again.
 	NotCustodian    Reason = 41
-	CaseMoved       Reason = 42 // The custody of the case has changed since the offer was made, or another transfer of it is open.
+	CaseMoved       Reason = 42 // The record of who has the case changed since the sender saw it, or another transfer is open.
 	TooFewOfficers  Reason = 43
 	BadInvitation   Reason = 44 // The invitation is unknown, used, expired, or for another balai.
-	BadTerms        Reason = 45 // A field of the command has a value that its act does not allow.
-	WrongPayload    Reason = 46 // The payload is missing, not allowed, too large, or does not match its signed digest.
-	WrongContent    Reason = 47 // The digest of the received case file differs from the digest in the offer.
-	NoSuch          Reason = 48 // The member, handoff or case that the command is about does not exist.
+	BadTerms        Reason = 45 // A field of the command has a value that this type of command does not allow.
+	WrongPayload    Reason = 46 // The attached encrypted message is missing, not allowed, too large, or differs from its signed hash.
+	WrongContent    Reason = 47 // The hash of the case file that was received differs from the hash that the sender announced.
+	NoSuch          Reason = 48 // The balai, transfer, referral or case that the command is about does not exist.
 )
 
 var reasonNames = map[Reason]string{

@@ -60,9 +60,9 @@ func DecodeResult(b []byte) (r Result, err error) {
 	return r, d.end()
 }
 
-// Apply applies one entry of Raft's log. The result depends only on the rows and the entry, so every node gets the same, and
-// no entry makes it panic. A refused command is a result and not an error, and has no effect of its own.
-// The only error is ErrNewer, after which nothing has changed.
+// Apply applies one entry of Raft's log. The result depends only on the stored state and the entry, so every node gets
+// the same, and no entry makes it panic. A refused command is a result and not an error, and has no effect of its own.
+// The only error is ErrNewer, which asks for an upgrade of this program, and after which nothing has changed.
 func (s *State) Apply(entry []byte) (Result, error) {
 	if state, founded := s.Realm(); founded && state.Version > Version {
 		return Result{}, ErrNewer
@@ -71,32 +71,32 @@ func (s *State) Apply(entry []byte) (Result, error) {
 	if err != nil {
 		return Result{Refused: Malformed}, nil
 	}
-	// Deadlines that have passed by the entry's time take effect before its command. So an answer that comes too late
-	// finds the offer expired.
+	// Deadlines that have passed by the entry's time take effect before its command. So an acceptance that comes too
+	// late finds the transfer expired.
 	_, _, lastEventTime := s.Head()
 	for s.deriveNext(max(lastEventTime, e.Stamp)) {
 	}
 	return s.applyProposal(e.Stamp, e.Proposal), nil
 }
 
-// An execution is one command while it is being applied, with all that its rule needs to know.
+// An execution holds one command while the ledger applies it, with all that is needed to check it.
 type execution struct {
 	*State
 	stamp   Time   // stamp is the time that the leader gave the log entry.
 	now     Time   // now is stamp, or the time of the last event if that is later, because a slow clock must not turn time back.
-	n       uint64 // n is the number that the event gets if the command is accepted.
+	n       uint64 // n is the sequence number that the command's event gets in the ledger if the command is accepted.
 	cmd     Command
 	signed  Signed
-	hash    Hash // hash is the hash of the signed command, which becomes the new head of its subject.
+	hash    Hash // hash identifies the signed command. The next command that changes the same record must name it.
 	payload []byte
-	replay  bool           // replay says that the command comes from a snapshot or an excerpt, and therefore without its payload.
-	checked *vettedCommand // checked is what Vet has already verified of this command, or nil.
+	replay  bool           // replay says that the command is applied again from recorded history, and so lacks its encrypted message.
+	checked *vettedCommand // checked is the result of verifying this command before Raft stored it, or nil.
 	realm   FederationState
 	actor   Member
 }
 
-// A rule checks a command of one act and, if the command is legal, changes the rows. It must finish all its checks before
-// its first change, because nothing is rolled back after a refusal.
+// A rule checks one type of command and, if the command is legal, changes the ledger's rows. It must finish all
+// its checks before its first change, because nothing is rolled back after a refusal.
 type rule func(*execution) (Outcome, Reason)
 
 func ruleFor(a Act) rule {
@@ -148,8 +148,8 @@ func ruleFor(a Act) rule {
 	}
 }
 
-// applyProposal decodes and executes the command of a log entry. If Vet has already decoded and verified the same bytes,
-// that work is not repeated.
+// applyProposal decodes and executes the command of a log entry. If the same bytes were already decoded and
+// verified before Raft stored them, that work is not repeated.
 func (s *State) applyProposal(stamp Time, p Proposal) Result {
 	maxVersion := s.readableVersion()
 	if vetted := s.vetted.take(p, maxVersion); vetted != nil {
@@ -162,8 +162,8 @@ func (s *State) applyProposal(stamp Time, p Proposal) Result {
 	return s.newExecution(stamp, cmd, p, nil).run()
 }
 
-// replayCommand executes a command of a snapshot or an excerpt again. It makes the same checks as for a new command,
-// except that the payload may be missing.
+// replayCommand executes a command from the ledger's recorded history again, for example from a snapshot. It makes
+// the same checks as for a new command, except that the command's encrypted message may be missing.
 func (s *State) replayCommand(stamp Time, cmd Command, signed Signed) Result {
 	x := s.newExecution(stamp, cmd, Proposal{Signed: signed}, nil)
 	x.replay = true
@@ -185,8 +185,8 @@ func (s *State) newExecution(stamp Time, cmd Command, p Proposal, checked *vette
 	}
 }
 
-// run checks a command's federation, version, id and signature, and then applies the rule of its act. The order of all
-// checks is part of the ledger's rules, because every node must refuse a command for the same reason.
+// run checks a command's federation, version, id and signature, and then applies the rule for its type. The order
+// of all checks is part of the ledger's rules, because every node must refuse a command for the same reason.
 func (x *execution) run() Result {
 	var founded bool
 	x.realm, founded = x.Realm()
@@ -221,8 +221,8 @@ func (x *execution) runBeforeFounding() Result {
 	return x.applyRule((*execution).found)
 }
 
-// doneRow returns the key of the row that records the command as applied. The key includes the actor, so that one balai
-// cannot block another's command by using its id first.
+// doneRow returns the key of the row that records the command as applied. The key includes the sending balai, so
+// that one balai cannot block another's command by using its id first.
 func (x *execution) doneRow() []byte { return row(rowDone, []byte(x.cmd.Actor), x.cmd.ID[:]) }
 
 // earlierResult returns the first result of a command that was already applied. A sender that crashed or lost the answer
@@ -239,8 +239,8 @@ func (x *execution) earlierResult() (result Result, isRepeated bool) {
 	return Result{Event: e.N, Time: e.Time, Outcome: e.Outcome}, true
 }
 
-// authenticate checks that the command is signed with the current key of its actor, and that this member may act.
-// It sets x.actor.
+// authenticate checks that the command is signed with the current key of the balai that it names as its sender,
+// and that this balai is not barred from sending commands. It stores that balai's record in x.actor.
 func (x *execution) authenticate() Reason {
 	keyOwner := x.kv.Get(row(rowKey, x.cmd.Key[:]))
 	if keyOwner == nil {
@@ -252,7 +252,7 @@ func (x *execution) authenticate() Reason {
 	x.actor, _ = x.Member(x.cmd.Actor)
 	i := slices.IndexFunc(x.actor.Sign, func(k KeySpan) bool { return KeyIDOf(k.Key) == x.cmd.Key })
 	if i < 0 {
-		// The key was the actor's, but was replaced so long ago that the member's record no longer lists it.
+		// The key belonged to this balai, but was replaced so long ago that the balai's record no longer lists it.
 		return KeyRetired
 	}
 	key := x.actor.Sign[i]
@@ -270,8 +270,8 @@ func (x *execution) authenticate() Reason {
 	return NotRefused
 }
 
-// applyRule checks a command's head, payload and budget, and runs the rule of its act. If the rule accepts the command,
-// applyRule appends the event and records the command as applied.
+// applyRule checks that a command is not out of date, has the right encrypted message and is within the sender's rate limit, and
+// then calls apply. If that accepts the command, applyRule appends an event to the ledger and records the command as applied.
 func (x *execution) applyRule(apply rule) Result {
 	if x.cmd.Act != Genesis && !x.matchesHead() {
 		return Result{Refused: MovedOn}
@@ -302,11 +302,11 @@ func (x *execution) applyRule(apply rule) Result {
 	return Result{Event: e.N, Time: e.Time, Outcome: out}
 }
 
-// matchesHead reports whether the actor has seen the latest change of the command's subject. This is a compare-and-set: of
-// two commands that were made on the same state, such as an acceptance and a withdrawal, only the first one takes effect.
+// matchesHead reports whether the sender has seen the latest change of the record that its command changes. This is a compare-and-set:
+// of two commands made on the same state, such as the acceptance and the withdrawal of a transfer, only the first takes effect.
 func (x *execution) matchesHead() bool {
-	// A source may withdraw an offer without knowing whether it has reached the ledger. If it has not, there is no head
-	// to compare, and withdrawBeforeOffer handles the command.
+	// A balai may withdraw a transfer without knowing whether its offer has reached the ledger. If it has not, there
+	// is no earlier command to compare with, so the withdrawal passes this check.
 	if x.cmd.Act == Withdraw {
 		if _, known := x.Handoff(x.cmd.Subject.ID()); !known {
 			return true
@@ -315,7 +315,7 @@ func (x *execution) matchesHead() bool {
 	return x.cmd.Prev == x.HeadFor(x.cmd.Act, x.cmd.Subject)
 }
 
-// checkPayload checks that the command has a payload only if its act allows one, and that it matches the signed digest.
+// checkPayload checks that an encrypted message is attached only to a type of command that allows one, and matches the signed hash.
 func (x *execution) checkPayload() Reason {
 	if x.cmd.Payload.IsZero() {
 		if len(x.payload) > 0 || x.cmd.Act == Offer {
@@ -333,7 +333,7 @@ func (x *execution) checkPayload() Reason {
 	if len(x.payload) == 0 || len(x.payload) > MaxPayload {
 		return WrongPayload
 	}
-	// If Vet has checked this command, it has already compared the payload with the digest.
+	// If the command was verified before Raft stored it, its payload was compared with the signed hash then, so that is not repeated.
 	if x.checked == nil && sha256.Sum256(x.payload) != x.cmd.Payload {
 		return WrongPayload
 	}
@@ -349,7 +349,7 @@ func (s *State) write(e Event) {
 	s.kv.Put(headRow, slices.Concat(be(e.N), h[:], be(uint64(e.Time))))
 }
 
-// readableVersion returns the highest command version that is both in force and known to this program.
+// readableVersion returns the highest version of the command format that the federation uses and this program also knows.
 func (v View) readableVersion() uint16 {
 	if r, founded := v.Realm(); founded {
 		return min(Version, r.Version)

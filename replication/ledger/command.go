@@ -10,7 +10,7 @@ import (
 // These are the size limits of a log entry and its parts. The decoders refuse anything larger as malformed.
 const (
 	MaxCommand = 16 << 10       // MaxCommand is the most bytes of one signed command.
-	MaxPayload = 64<<10 + 2<<10 // MaxPayload is the most bytes of one encrypted payload: 64 KiB of text and its envelope.
+	MaxPayload = 64<<10 + 2<<10 // MaxPayload is the most bytes of a command's encrypted message: 64 KiB of text plus overhead.
 	MaxEntry   = MaxCommand + MaxPayload + 128
 )
 
@@ -26,13 +26,13 @@ type Command struct {
 	Federation Hash
 	ID         ID
 	Actor      NodeID
-	Key        KeyID // Key identifies the key with which the actor signed the command.
+	Key        KeyID // Key identifies the key with which the sending balai signed the command.
 	Act        Act
 	Subject    Subject
-	Prev       Hash // Prev is the subject's head as the actor last saw it, or zero for a new subject. See matchesHead.
+	Prev       Hash // Prev is the hash of the last command that the sender saw change the same transfer or other record, or zero.
 	Payload    Hash // Payload is the SHA-256 of the encrypted payload that is sent with the command, or zero if there is none.
 	Staff      Staff
-	Minute     int64 // Minute is when the command was made, in Unix minutes of the actor's clock. It is only for information.
+	Minute     int64 // Minute is when the command was made, in Unix minutes of the sender's clock. It is only for information.
 	Body       Body
 }
 
@@ -43,11 +43,11 @@ type Signed struct {
 	Sig   [ed25519.SignatureSize]byte
 }
 
-// Hash identifies the command. Once the command is applied, this hash is the head of its subject, which the next command
-// on that subject must name in Prev.
+// Hash identifies the command. The next command that changes the same record, such as a transfer, must name this
+// hash in Prev, to prove that its sender has seen this change.
 func (s Signed) Hash() Hash { return sha256.Sum256(s.Bytes) }
 
-// Sign encodes c and signs it with the actor's key. It returns ErrMalformed if other nodes could not decode the command.
+// Sign encodes c and signs it with the sending balai's key. It returns ErrMalformed if other nodes could not decode the command.
 func Sign(key ed25519.PrivateKey, c Command) (Signed, error) {
 	c.Key = KeyIDOf(key.Public().(ed25519.PublicKey))
 	encoded := c.encode()
@@ -92,13 +92,12 @@ func (c Command) encode() []byte {
 	return e.b
 }
 
-// DecodeCommand reads a command strictly: unknown acts, other encodings of the
-// same value and trailing bytes are ErrMalformed. A command of a version above
-// Version is returned with its header only.
+// DecodeCommand reads a command strictly: an unknown type of command, a second encoding of the same value and
+// trailing bytes are ErrMalformed. A command of a newer version than this program knows is returned without its Body.
 func DecodeCommand(b []byte) (Command, error) { return decodeCommand(b, Version) }
 
-// decodeCommand is DecodeCommand for a reader that knows the versions up to maxVersion. Apply passes the version in force,
-// so that older and newer programs give the same answer to a command of a later version.
+// decodeCommand decodes a command, but leaves out its Body if its version is above maxVersion. Apply passes the version
+// that the federation uses, so that older and newer programs give the same answer to a command of a later version.
 func decodeCommand(b []byte, maxVersion uint16) (Command, error) {
 	if len(b) > MaxCommand {
 		return Command{}, ErrMalformed

@@ -2,33 +2,33 @@ package ledger
 
 import "time"
 
-// Lease is how long the custodian of a case must have been silent before officers may give the case to another balai.
-// A node that has applied nothing new for 14 days allows only addenda to its cases, so two balai never edit one case.
-// The fifteenth day allows for wrong clocks.
+// Lease is how long the balai that is responsible for a case must have been silent before the federation's
+// officers may give the case to another balai. A node that has applied nothing new for 14 days lets staff only add
+// to its cases and not edit them, so two balai never edit one case. The fifteenth day allows for wrong clocks.
 const Lease = 15 * 24 * time.Hour
 
-// KeepLastMessage is how long the ledger keeps the last encrypted message of an ended handoff if the other side does not read it.
+// KeepLastMessage is how long the ledger keeps the last encrypted message of an ended transfer or referral if nobody reads it.
 const KeepLastMessage = 90 * 24 * time.Hour
 
-// MaxMessages is how many encrypted messages one open handoff may hold, so that two balai cannot fill the disks of all members.
-// Steps without a message are still possible at this limit.
+// MaxMessages is how many encrypted messages one open transfer or referral may hold, so that two balai cannot fill
+// the disks of all nodes. Steps without a message are still possible at this limit.
 const MaxMessages = 32
 
-// MaxExpected is how far ahead the expected date of a place on a waiting list may be.
+// MaxExpected is how far ahead the date may be on which a balai expects to have room for a person on its waiting list.
 const MaxExpected = 366 * 24 * time.Hour
 
 func (s *State) putHandoff(h Handoff) { s.kv.Put(row(rowHandoff, h.ID[:]), h.encode()) }
 func (s *State) putCustody(c Custody) { s.kv.Put(row(rowCustody, c.Case[:]), c.encode()) }
 
-// offer is the rule for Offer, which opens a handoff. A transfer also marks the case's custody record as having an open
-// transfer, so that the case cannot be offered to a second balai meanwhile.
+// offer applies the command by which one balai proposes a transfer or a referral to another. For a transfer, it
+// also records that the case has an open transfer, so that the case cannot be offered to a second balai meanwhile.
 func (x *execution) offer() (Outcome, Reason) {
 	b := x.cmd.Body.(*OfferBody)
 	if x.cmd.Subject.Kind != OfHandoff || !b.hasValidTerms(x.cmd.Actor) {
 		return Outcome{}, BadTerms
 	}
 	if _, known := x.Handoff(x.cmd.Subject.ID()); known {
-		// An offer is only ever the first step of a handoff, so it must not overwrite one that exists.
+		// An offer is only ever the first step of a transfer or referral, so it must not overwrite one that has the same id.
 		return Outcome{}, NotNow
 	}
 	custody, why := x.custodyFor(b)
@@ -61,7 +61,7 @@ func (x *execution) offer() (Outcome, Reason) {
 
 func seconds(n uint32) time.Duration { return time.Duration(n) * time.Second }
 
-// hasValidTerms checks the fields of an offer as far as that is possible without reading the ledger.
+// hasValidTerms checks the fields of a proposed transfer or referral, as far as that is possible without reading the ledger.
 func (b *OfferBody) hasValidTerms(actor NodeID) bool {
 	isValidPeriod := func(n uint32) bool { return seconds(n) >= MinAnswerIn && seconds(n) <= MaxAnswerIn }
 	if b.To == "" || b.To == actor {
@@ -75,7 +75,7 @@ func (b *OfferBody) hasValidTerms(actor NodeID) bool {
 		namesCaseAndFile := !b.Case.IsZero() && !b.Content.IsZero()
 		return namesCaseAndFile && isValidPeriod(b.ArriveIn)
 	case Referral:
-		// A referral moves neither the case nor the person, so it must name no custody and no arrival.
+		// A referral only asks another balai for a service. The case and the person stay, so it must name no case and expect no arrival.
 		namesCustody := !b.Case.IsZero() || !b.CaseHead.IsZero()
 		expectsArrival := b.ArriveIn != 0 || b.Residential
 		return !namesCustody && !expectsArrival
@@ -84,8 +84,8 @@ func (b *OfferBody) hasValidTerms(actor NodeID) bool {
 	}
 }
 
-// custodyFor returns the custody record of the case that a transfer offers, if the actor may offer that case now. The ledger
-// first hears of a case in its first offer, and takes the offering balai as its custodian.
+// custodyFor returns the ledger's record of which balai is responsible for a case, if the sender may transfer that case
+// now. The ledger first hears of a case when it is first offered for transfer, and takes the offering balai as responsible.
 func (x *execution) custodyFor(b *OfferBody) (Custody, Reason) {
 	if b.Kind == Referral {
 		return Custody{}, NotRefused
@@ -104,7 +104,7 @@ func (x *execution) custodyFor(b *OfferBody) (Custody, Reason) {
 	return c, NotRefused
 }
 
-// step is the rule for the steps of a handoff after its offer. The table in moves.go says which of them are legal.
+// step applies a later command of a transfer or referral, such as its acceptance. The table in moves.go says which ones are legal.
 func (x *execution) step() (Outcome, Reason) {
 	b, isStep := x.cmd.Body.(*StepBody)
 	if !isStep || x.cmd.Subject.Kind != OfHandoff {
@@ -140,15 +140,15 @@ func (x *execution) step() (Outcome, Reason) {
 	return x.move(h, m, b), NotRefused
 }
 
-// checkStepTerms checks the fields of a Receive, Wait or Redirect against the handoff and the ledger's time.
+// checkStepTerms checks the fields of a command that confirms a person's arrival, puts them on a waiting list or suggests another balai.
 func (x *execution) checkStepTerms(h Handoff, b *StepBody) Reason {
 	switch x.cmd.Act {
 	case Receive:
-		// Custody moves only if the destination names the digest of the very case file that was offered.
+		// The receiving balai becomes responsible only if it names the hash of the very case file that the sender offered.
 		if b.Content != h.Content {
 			return WrongContent
 		}
-		// A person who moves into the destination's residence must be received with a handover record.
+		// If the person will live at the receiving balai, the confirmation of their arrival must include the hash of a handover record.
 		if h.Residential && b.Record.IsZero() {
 			return BadTerms
 		}
@@ -156,8 +156,7 @@ func (x *execution) checkStepTerms(h Handoff, b *StepBody) Reason {
 		if b.Expected <= x.now {
 			return BadTerms
 		}
-		// A date that is too far ahead becomes valid as time passes. So it is the command that comes too soon, and the
-		// refusal must not be a final one.
+		// A waiting-list date that is too far ahead becomes valid as time passes, so the command is refused only for now, not for good.
 		if b.Expected > x.now.Add(MaxExpected) {
 			return TooSoon
 		}
@@ -172,8 +171,8 @@ func (x *execution) checkStepTerms(h Handoff, b *StepBody) Reason {
 	return NotRefused
 }
 
-// checkStepMessage checks that a step's message, if it has one, is encrypted for the other side's current key, and that the
-// handoff may hold one more message.
+// checkStepMessage checks that a command's message, if it has one, is encrypted for the other balai's current key,
+// and that the transfer or referral has not reached its limit of messages.
 func (x *execution) checkStepMessage(h Handoff, b *StepBody) Reason {
 	if x.cmd.Payload.IsZero() {
 		if b.SealKey != (KeyID{}) {
@@ -194,8 +193,8 @@ func (x *execution) checkStepMessage(h Handoff, b *StepBody) Reason {
 	return NotRefused
 }
 
-// withdrawBeforeOffer handles a withdrawal whose offer has not reached the ledger. It records the handoff as withdrawn, so
-// that the offer is refused if it still arrives.
+// withdrawBeforeOffer handles the withdrawal of a transfer or referral whose first command, the offer, has not
+// reached the ledger. It records the withdrawal, so that the offer is refused if it still arrives.
 func (x *execution) withdrawBeforeOffer() (Outcome, Reason) {
 	if !x.cmd.Payload.IsZero() {
 		return Outcome{}, WrongPayload
@@ -213,7 +212,8 @@ func (x *execution) withdrawBeforeOffer() (Outcome, Reason) {
 	return Outcome{Stage: h.Stage, Head: h.Head}, NotRefused
 }
 
-// move applies a step that has passed all checks. It updates the handoff, its deadline and the custody of its case.
+// move applies a step of a transfer or referral that has passed all checks. It updates the stage and the deadline,
+// and, when a transfer ends, the record of which balai is responsible for the case.
 func (x *execution) move(h Handoff, m Move, b *StepBody) Outcome {
 	if m.To == Cancelling {
 		h.Before = h.Stage
@@ -223,7 +223,7 @@ func (x *execution) move(h Handoff, m Move, b *StepBody) Outcome {
 		h.Answered = x.now
 	}
 	if m.By == Destination {
-		// The source has not read this new step of the destination yet, so its earlier read receipt no longer counts.
+		// The sending balai has not read this new step of the receiving balai yet, so its earlier read receipt no longer counts.
 		h.SourceRead = 0
 	}
 	switch x.cmd.Act {
@@ -250,15 +250,15 @@ func (x *execution) move(h Handoff, m Move, b *StepBody) Outcome {
 	return Outcome{Stage: h.Stage, Epoch: c.Epoch, Owner: c.Owner, Head: h.Head}
 }
 
-// deadlineAfter returns the time by which the next step of a handoff must follow an act, or zero if there is no deadline.
-// h is the handoff after the act.
+// deadlineAfter returns the time by which the next step of a transfer or referral must follow the command act, or
+// zero if there is no deadline. h already includes the effect of that command.
 func deadlineAfter(h Handoff, act Act, now Time) Time {
 	startsArrivalPeriod := act == Accept || act == Depart
 	switch {
 	case h.Stage.Ended():
 		return 0
 	case act == Wait && h.Expected != 0:
-		// An offer on a waiting list must not expire before the date on which a place is expected.
+		// A transfer whose person is on a waiting list must not expire before the date on which the balai expects to have room.
 		return max(h.Deadline, h.Expected.Add(seconds(h.AnswerIn)))
 	case act == Wait, act == Answer:
 		return max(h.Deadline, now.Add(seconds(h.AnswerIn)))
@@ -272,7 +272,7 @@ func deadlineAfter(h Handoff, act Act, now Time) Time {
 	}
 }
 
-// reschedule gives a handoff a new deadline, also in the ledger's index of deadlines. Zero means no deadline.
+// reschedule gives a transfer or referral a new deadline, also in the ledger's index of deadlines. Zero means no deadline.
 func (s *State) reschedule(h Handoff, to Time) Handoff {
 	s.undue(h.Deadline, OfHandoff, h.ID[:])
 	h.Deadline = to
@@ -280,8 +280,8 @@ func (s *State) reschedule(h Handoff, to Time) Handoff {
 	return h
 }
 
-// end marks a handoff as ended, and deletes its encrypted messages so far. If the ending step has a message of its own, the
-// handoff gets one more deadline, at which that message is deleted even if nobody has read it.
+// end marks a transfer or referral as ended, and deletes its encrypted messages so far. If the last step has a
+// message of its own, end sets one more deadline, at which that message is deleted even if nobody has read it.
 func (s *State) end(h Handoff, now Time, hasLastMessage bool) Handoff {
 	s.dropPayloads(h.ID)
 	h.Ended = now
@@ -291,8 +291,8 @@ func (s *State) end(h Handoff, now Time, hasLastMessage bool) Handoff {
 	return s.reschedule(h, now.Add(KeepLastMessage))
 }
 
-// moveCustody updates the custody record of a case when its transfer ends, so that the case can be offered again. The
-// custodian changes only if the transfer ended as Received.
+// moveCustody records that a case no longer has an open transfer once that transfer ends, so that the case can be
+// offered again. The receiving balai becomes responsible for the case only if it has confirmed the person's arrival.
 func (s *State) moveCustody(h Handoff, head Hash, now Time) Custody {
 	if h.Kind != Transfer {
 		return Custody{}
@@ -311,8 +311,8 @@ func (s *State) moveCustody(h Handoff, head Hash, now Time) Custody {
 	return c
 }
 
-// receipt is the rule for Deliver and Read, by which one side confirms that it has received or read a message. A receipt
-// changes neither the stage nor the head of the handoff, so it can never make a simultaneous withdrawal fail.
+// receipt applies the commands by which a balai confirms that it has received or read a message of a transfer or referral. Such
+// a confirmation does not count as a change of the transfer, so it never makes a simultaneous withdrawal fail as out of date.
 func (x *execution) receipt() (Outcome, Reason) {
 	h, known := x.Handoff(x.cmd.Subject.ID())
 	if x.cmd.Subject.Kind != OfHandoff || *x.cmd.Body.(*StepBody) != (StepBody{}) {
@@ -332,8 +332,8 @@ func (x *execution) receipt() (Outcome, Reason) {
 	default:
 		return Outcome{}, NotYours
 	}
-	// An ended handoff has a deadline only while its last message is kept. Once the recipient has read that message, the
-	// ledger deletes it. This one receipt is accepted even if the same side has confirmed an earlier message.
+	// An ended transfer or referral has a deadline only while its last message is kept. Once the recipient has read that
+	// message, the ledger deletes it. This one read receipt is accepted even if the same balai has confirmed an earlier message.
 	keepsLastMessage := h.Stage.Ended() && h.Deadline != 0
 	readsLastMessage := keepsLastMessage && x.cmd.Act == Read && x.endedByOtherSide(h)
 	if *confirmedAt != 0 && !readsLastMessage {
@@ -348,26 +348,26 @@ func (x *execution) receipt() (Outcome, Reason) {
 	return Outcome{Stage: h.Stage, Head: h.Head}, NotRefused
 }
 
-// endedByOtherSide reports whether somebody other than the command's actor took the step that ended the handoff.
+// endedByOtherSide reports whether somebody other than the sender of this command took the step that ended the transfer or referral.
 func (x *execution) endedByOtherSide(h Handoff) bool {
 	e, ok := x.Event(h.Last)
 	return ok && e.Actor != x.cmd.Actor
 }
 
-// keepPayload stores the command's encrypted message, if it has one, under the handoff's id.
+// keepPayload stores the command's encrypted message, if it has one, under the id of its transfer or referral.
 func (x *execution) keepPayload(id ID) {
 	if x.cmd.Payload.IsZero() {
 		return
 	}
 	payload := x.payload
 	if x.replay {
-		// A snapshot has its payloads after all its events, so a replay stores a placeholder until it reaches them.
+		// A snapshot lists the encrypted messages after all events. So while its events are replayed, a placeholder is stored for each.
 		payload = []byte{0}
 	}
 	x.kv.Put(row(rowPayload, id[:], be(x.n)), payload)
 }
 
-// countPayloads returns how many sealed payloads of a handoff are kept.
+// countPayloads returns how many encrypted messages the ledger holds for one transfer or referral.
 func (s *State) countPayloads(id ID) (n int) {
 	s.kv.Scan(row(rowPayload, id[:]), nil, func(_, _ []byte) bool { n++; return true })
 	return n
@@ -384,8 +384,9 @@ func (s *State) dropPayloads(id ID) {
 	}
 }
 
-// reassign is the rule for Reassign, by which officers give a case to another balai after its custodian has been silent for
-// longer than Lease. An open transfer of the case lapses. A Reassign that names a handoff instead of a case goes to release.
+// reassign applies a decision of the federation's officers to give a case to another balai, because the
+// responsible one has been silent for longer than Lease. That also ends an open transfer of the case. If the
+// command names a referral instead of a case, it ends that referral.
 func (x *execution) reassign() (Outcome, Reason) {
 	b := x.cmd.Body.(*ReassignBody)
 	switch {

@@ -2,21 +2,21 @@ package ledger
 
 import "slices"
 
-// Stage is the state of a handoff. The numbers are stored, so a new stage gets a new number and none is ever changed.
+// Stage is the state of a transfer or referral. The numbers are stored, so a new stage gets a new number and none is ever changed.
 type Stage uint8
 
-// A handoff is open in the stages below Declined, and has ended in the others.
+// A transfer or referral is still open in the stages with a lower number than Declined, and has ended in the others.
 const (
 	NoStage    Stage = 0
 	Offered    Stage = 1
-	Asked      Stage = 2 // The destination has asked a question, and waits for the source's answer.
+	Asked      Stage = 2 // The receiving balai has asked a question, and waits for the sending balai's answer.
 	Waitlisted Stage = 3
 	Accepted   Stage = 4
 	Departed   Stage = 5
-	Cancelling Stage = 6 // The source has asked to cancel. The destination either confirms that or receives the person.
-	InService  Stage = 7 // The destination of a referral is providing the service.
-	OnHold     Stage = 8 // The destination of a referral has paused the service.
-	Reported   Stage = 9 // The destination of a referral has reported the outcome, and the source has not closed it yet.
+	Cancelling Stage = 6 // The sending balai has asked to cancel. The receiving one either agrees, or still receives the person.
+	InService  Stage = 7 // The balai to which the person was referred is providing the service.
+	OnHold     Stage = 8 // The balai to which the person was referred has paused the service.
+	Reported   Stage = 9 // The outcome of a referral is reported, and the referring balai has not confirmed reading it yet.
 
 	Declined   Stage = 32
 	Redirected Stage = 33
@@ -37,7 +37,7 @@ var stageNames = map[Stage]string{
 
 func (s Stage) String() string { return stageNames[s] }
 
-// Ended reports whether a handoff at this stage is over, so that no further move is possible.
+// Ended reports whether a transfer or referral at this stage is over, so that no further step is possible.
 func (s Stage) Ended() bool { return s >= Declined }
 
 // ParseStage returns the stage with that name.
@@ -50,10 +50,10 @@ func ParseStage(name string) (Stage, bool) {
 	return 0, false
 }
 
-// Side is the party that takes a step of a handoff.
+// Side is the party that takes a step of a transfer or referral.
 type Side uint8
 
-// The source is the balai that made the offer, and the destination is the balai that it was made to.
+// Source is the balai that wants to transfer or refer a person, and Destination is the balai that is asked to take them.
 const (
 	Source      Side = 1
 	Destination Side = 2
@@ -64,7 +64,8 @@ func (s Side) String() string {
 	return [...]string{"", "source", "destination", "clock"}[s]
 }
 
-// A Move is one legal step of a handoff.
+// A Move is one transition in the state machine of a transfer or referral: at the stage From, the party By may
+// send the command Act, which leads to the stage To.
 type Move struct {
 	Kind HandoffKind
 	From Stage
@@ -73,8 +74,8 @@ type Move struct {
 	To   Stage
 }
 
-// moves lists every legal step of a handoff. The state machine, the API and the pages all read this one table. Each act
-// belongs to one side only, so neither balai can take a step in the other's name.
+// moves lists every legal step of a transfer or referral. The state machine, the API and the web pages all read this
+// one table. Each type of command belongs to one party only, so neither balai can take a step in the other's name.
 var moves = expandMoves([]moveRow{
 	{Transfer, []Stage{NoStage}, Offer, Source, Offered},
 	{Transfer, []Stage{Offered, Waitlisted}, Ask, Destination, Asked},
@@ -121,10 +122,10 @@ func expandMoves(rows []moveRow) (all []Move) {
 	return all
 }
 
-// Moves returns the table of legal moves.
+// Moves returns a copy of the table of all legal state transitions of transfers and referrals.
 func Moves() []Move { return slices.Clone(moves) }
 
-// findMove returns the move that an act makes from a stage, or false if the act is not legal there.
+// findMove returns the state transition that a command causes at the stage from, or false if the command is not legal there.
 func findMove(kind HandoffKind, from Stage, act Act) (Move, bool) {
 	for _, m := range moves {
 		startsAtStage := m.Kind == kind && m.From == from
@@ -135,7 +136,7 @@ func findMove(kind HandoffKind, from Stage, act Act) (Move, bool) {
 	return Move{}, false
 }
 
-// sideOf returns the side that may take an act, or false if this kind of handoff has no such act.
+// sideOf returns which party of a transfer or referral may send a type of command, or false if neither has such a command.
 func sideOf(kind HandoffKind, act Act) (Side, bool) {
 	for _, m := range moves {
 		if m.Kind == kind && m.Act == act {
@@ -145,7 +146,7 @@ func sideOf(kind HandoffKind, act Act) (Side, bool) {
 	return 0, false
 }
 
-// stepFields says which fields of StepBody an act may set. Every act may also set SealKey.
+// stepFields says which optional fields of StepBody a type of command may set. The id of the encryption key is always allowed.
 type stepFields struct{ reason, redirect, expected, conditional, content bool }
 
 var allowedFields = map[Act]stepFields{
@@ -159,7 +160,8 @@ var allowedFields = map[Act]stepFields{
 	Receive:  {content: true},
 }
 
-// hasValidFields reports whether a step sets only the fields that its act allows. A Redirect must also name a balai.
+// hasValidFields reports whether a step of a transfer or referral sets only the fields that its type of command
+// allows. A Redirect, which suggests another balai instead, must name that balai.
 func (b *StepBody) hasValidFields(a Act) bool {
 	allowed := allowedFields[a]
 	hasDigests := !b.Content.IsZero() || !b.Record.IsZero()

@@ -1,7 +1,7 @@
 package caseload
 
-// This file changes the state of a case as a transfer proceeds. Package handoff calls each method inside its own
-// transaction, so the case and the handoff's record change together or not at all.
+// This file changes the state of a case as its transfer to another balai proceeds. Package handoff calls each
+// method inside its own transaction, so the case and the record of the transfer change together or not at all.
 //
 //	             the transfer begins   the person is received   the transfer ends without a handover
 //	sender       Freeze                HandOver                 Thaw
@@ -18,34 +18,35 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// The stages of a HandoffLink, whose values are stored. A move applies only at the stage before its own.
-// So a ledger event that the node reads a second time changes nothing, even if the case has moved on since.
+// These stored values say how far one transfer has changed a case at this balai. Each change requires the stage before
+// it, so a ledger event that the node reads a second time changes nothing, even if the case has changed again since.
 const (
-	linkNone     = ""         // the handoff has not changed the case; a referral without a transfer never does
-	linkOffered  = "offered"  // at the sender: the offer has frozen the case
-	linkThawed   = "thawed"   // at the sender: the offer ended without a handover, and the case is editable again
-	linkGone     = "gone"     // at the sender: the case was handed over
-	linkArriving = "arriving" // at the destination: the file is here, and the sender is still responsible
-	linkReceived = "received" // at the destination: this balai has become responsible
+	linkNone     = ""         // nothing has changed the case yet; a referral for a service, which leaves the case here, never does
+	linkOffered  = "offered"  // at the sender: the case is offered to another balai, and cannot be edited meanwhile
+	linkThawed   = "thawed"   // at the sender: the transfer did not take place, and the case is editable again
+	linkGone     = "gone"     // at the sender: the other balai has become responsible for the case
+	linkArriving = "arriving" // at the destination: the case file is here, but the sender is still responsible
+	linkReceived = "received" // at the destination: this balai has become responsible for the case
 	linkBack     = "back"     // at the destination: the transfer ended before the person was received
 )
 
-// A HandoffLink records how far one handoff has changed one case at this balai. It is a row of table.CaseHandoffs.
+// A HandoffLink records how far one transfer or referral has changed one case at this balai. It is a row of table.CaseHandoffs.
 type HandoffLink struct {
 	Handoff domain.HandoffID `json:"handoff"`
 	Stage   string           `json:"stage,omitempty"`
 	At      time.Time        `json:"at"`
-	Settled time.Time        `json:"settled,omitzero"` // when the transfer stopped being Case.Unsettled
+	// Settled is when the person of an ended transfer stopped counting as on the road, or as present at both balai.
+	Settled time.Time `json:"settled,omitzero"`
 
 	Succession *Succession `json:"succession,omitempty"` // set if the transfer is part of a merger of two balai
 }
 
-// Freeze puts a case on offer to another balai, so that staff can add to it but no longer edit it. The caller
-// queues the offer in the same transaction: a crash therefore never leaves a frozen case without its offer.
-// The caller also checks access and writes the offer's audit entry. packed is the mark of the bundle that is offered.
+// Freeze locks a case that this balai offers to transfer to another one: staff can add to it but no longer edit it. The caller
+// queues the offer for the ledger in the same transaction, so a crash never leaves a frozen case without its offer. The caller
+// also checks access and writes the audit entry. packed is the version that the case had when it was exported for sending.
 //
-// The error is Conflict if the case has changed since it was packed, is closed or is at another balai, and Frozen if
-// it is on offer with another handoff. A second call with the same handoff has no effect.
+// The error is Conflict if the case has changed since that export, is closed or is at another balai, and Frozen if
+// another transfer has locked it. A second call for the same transfer h has no effect.
 func (cs *Cases) Freeze(
 	tx domain.Tx, by domain.UserID, id domain.CaseID, packed VersionStamp, h domain.HandoffID, to domain.BalaiCode,
 ) (domain.Case, error) {
@@ -58,7 +59,7 @@ func (cs *Cases) Freeze(
 		return f.c, err
 	}
 	if link.Stage != linkNone {
-		// This handoff has frozen the case before.
+		// This transfer has locked the case before, so the call is a repetition and changes nothing.
 		return f.c, nil
 	}
 	if err := f.checkOffer(link, packed); err != nil {
@@ -78,17 +79,17 @@ func (cs *Cases) Freeze(
 	return f.c, err
 }
 
-// checkOffer returns an error if the case may not be offered, or is no longer as it was packed.
+// checkOffer returns an error if the case may not be transferred, or has changed since it was exported for the other balai.
 func (f *caseTx) checkOffer(link HandoffLink, packed VersionStamp) error {
-	// A merger also moves the closed cases of a balai, although nobody may edit them.
+	// When a balai merges into another, its closed cases are transferred too, although nobody may edit them.
 	isClosedCaseOfMerger := link.movesClosedCase() && f.c.State == domain.Closed
 	if !isClosedCaseOfMerger {
 		if err := f.c.Editable(); err != nil {
 			return err
 		}
 	}
-	// The bundle was packed before this transaction. If somebody has written to the case since, the destination
-	// would get a file without that entry.
+	// The copy of the case for the destination was made before this transaction. If somebody has written to the case
+	// since, the destination would get a file without that entry.
 	current, err := f.MarkOf(f.tx, f.c.ID)
 	if err != nil {
 		return err
@@ -99,8 +100,8 @@ func (f *caseTx) checkOffer(link HandoffLink, packed VersionStamp) error {
 	return nil
 }
 
-// indexForTravel stores the ids by which other balai know a case and its person. If the person is ever sent here
-// again, Adopt uses them to find the file that is here already.
+// indexForTravel stores the ids by which other balai know a case and its person. If the person is ever transferred
+// back here, those ids lead to the case file that this balai already has.
 func (cs *Cases) indexForTravel(tx domain.Tx, c domain.Case) error {
 	if err := put(tx, table.Handles, domain.NodeOwner, c.Handle, c.ID); err != nil {
 		return err
@@ -108,11 +109,11 @@ func (cs *Cases) indexForTravel(tx domain.Tx, c domain.Case) error {
 	return put(tx, table.Travellers, domain.NodeOwner, string(c.Person), c.ID)
 }
 
-// HandOver ends the sender's responsibility for a case, once the ledger says that stub.To has received the person.
-// The rows of the case stay here read-only, and the stub tells staff where the case went.
+// HandOver ends the sender's responsibility for a case, once the ledger says that the balai stub.To has received
+// the person. The case stays here read-only, and stub is stored with it to tell staff where it went.
 //
-// The error is Conflict if stub.Handoff has not frozen the case, as on a node that was restored from a backup
-// that is older than the offer. The caller must then call Freeze first. A second call has no effect.
+// The error is Conflict if this transfer has not locked the case with Freeze, as on a node that was restored from
+// a backup made before the transfer began. The caller must then call Freeze first. A second call has no effect.
 func (cs *Cases) HandOver(tx domain.Tx, stub Stub) (domain.Case, error) {
 	c, moved, err := cs.applyLedgerMove(tx, stub.Case, custodyMove{
 		handoff: stub.Handoff,
@@ -135,9 +136,9 @@ func (cs *Cases) HandOver(tx domain.Tx, stub Stub) (domain.Case, error) {
 	return c, put(tx, table.Stubs, stub.Case, string(stub.Case), stub)
 }
 
-// NoteArrival records since when the person of an arriving case is at the destination, or corrects that time.
-// From then on the case is InCare, so staff can write addenda before the ledger has confirmed the handover.
-// A zero time takes the arrival back. It does nothing unless h is the transfer that brings the case.
+// NoteArrival records or corrects the time at which a transferred person arrived at this balai. From then on staff
+// can record the person's care, even before the ledger has made this balai responsible. A zero time takes the
+// arrival back. It does nothing unless h is the transfer that brings the case.
 func NoteArrival(tx domain.Tx, c domain.Case, h domain.HandoffID, at time.Time) error {
 	isBroughtByHandoff := c.State == domain.Arriving && c.Handoff == h
 	if !isBroughtByHandoff || c.Arrived.Equal(at) {
@@ -150,8 +151,8 @@ func NoteArrival(tx domain.Tx, c domain.Case, h domain.HandoffID, at time.Time) 
 // TakeOver makes the destination responsible for a case, once the ledger says that the person was received.
 // The case becomes editable, and gets a number in this balai's register. at is when the person came; zero means now.
 //
-// The error is Conflict if the file has not come with h. The caller must then call Adopt first. A second call has
-// no effect.
+// The error is Conflict if the case file of the transfer h is not stored here yet. The caller must then store it
+// with Adopt first. A second call has no effect.
 func (cs *Cases) TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64, at time.Time) (domain.Case, error) {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
@@ -182,7 +183,7 @@ func (cs *Cases) TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, ep
 	return f.c, err
 }
 
-// becomeResponsible enters the case in this balai's register, and applies a move that makes it editable here.
+// becomeResponsible makes a case editable at this balai, and gives it a number in the balai's register of cases if it has none.
 func (f *caseTx) becomeResponsible(move custodyMove) error {
 	if err := f.numbers.Register(f); err != nil {
 		return err
@@ -194,15 +195,16 @@ func (f *caseTx) becomeResponsible(move custodyMove) error {
 	if !moved {
 		return nil
 	}
-	// A case that returns to this balai still has the stub that says where it went.
+	// A case that returns to this balai still has the row that tells staff where it went, which is no longer true.
 	if err := f.tx.Delete(table.Stubs, string(f.c.ID), string(f.c.ID)); err != nil {
 		return fmt.Errorf("drop the stub of case %s: %w", f.c.ID, err)
 	}
 	return f.recordCustody(f.tx, f.c, move)
 }
 
-// Thaw makes a frozen case editable again at the sender, because its offer ended without a handover: it was
-// declined, withdrawn or cancelled, or it expired or lapsed. What staff added meanwhile stays in the file.
+// Thaw makes a case editable again at the sender, because the transfer that locked it will not take place. The
+// ledger refused the offer, or the transfer was declined, redirected, withdrawn or cancelled, or a deadline passed,
+// or the federation's officers ended it by reassigning the case. What staff added meanwhile stays in the file.
 func (cs *Cases) Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error) {
 	c, _, err := cs.applyLedgerMove(tx, id, custodyMove{
 		handoff: h,
@@ -215,9 +217,9 @@ func (cs *Cases) Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domai
 	return c, err
 }
 
-// Release makes the destination's copy of a case read-only, because the transfer was cancelled or lapsed before the
-// person was received. The sender is still responsible. What staff here added meanwhile stays in the copy, so that
-// it can still be sent to the sender.
+// Release makes the destination's copy of a case read-only, because the transfer was cancelled or ran out of time
+// before the person was received. The sender is still responsible. What staff here added meanwhile stays in the
+// copy, so that it can still be sent to the sender.
 func (cs *Cases) Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error) {
 	arriving, err := domain.CaseOf(tx, id)
 	if err != nil {
@@ -245,8 +247,8 @@ func (cs *Cases) Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (do
 	return c, put(tx, table.Stubs, id, string(id), stub)
 }
 
-// SawEpoch stores the custody epoch that the ledger has for a case, unless the stored one is as high. It leaves the
-// version of the case alone, so that a form which somebody has open does not become stale.
+// SawEpoch stores a case's epoch, a counter that the ledger raises whenever another balai becomes responsible for the case. It
+// never lowers the stored value. It leaves the case's version alone, so that a form which somebody has open does not become stale.
 func (cs *Cases) SawEpoch(tx domain.Tx, id domain.CaseID, epoch uint64) error {
 	c, err := domain.CaseOf(tx, id)
 	if err != nil {
@@ -259,8 +261,8 @@ func (cs *Cases) SawEpoch(tx domain.Tx, id domain.CaseID, epoch uint64) error {
 	return put(tx, table.Cases, id, string(id), c)
 }
 
-// Link records a referral that leaves the case with this balai, so that the case's timeline shows it.
-// It does nothing if the handoff is recorded already.
+// Link records that the person was referred to another balai for a service while the case stays here, so that the
+// case's timeline shows it. It does nothing if the referral h is recorded already.
 func (cs *Cases) Link(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
@@ -279,15 +281,15 @@ func (cs *Cases) Link(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error 
 // A custodyMove describes how one event of a transfer changes the case at this balai.
 type custodyMove struct {
 	handoff  domain.HandoffID
-	from, to string              // the stage that the HandoffLink must have before the move, and has after it
-	state    domain.State        // the state of the case after the move
-	step     domain.HistoryEntry // what the history of the case shows for the move
+	from, to string              // how far the transfer must have come before this change, and has come after it (HandoffLink.Stage)
+	state    domain.State        // the state of the case after this change
+	step     domain.HistoryEntry // the entry that this change adds to the case's history
 	at       time.Time           // when the event happened; zero means now
-	set      func(*domain.Case)  // changes the other fields of the case
+	set      func(*domain.Case)  // sets the fields of the case that change together with its state
 }
 
-// applyLedgerMove loads a case and applies a move that no user has asked for, so the audit entry names the node.
-// moved is as for applyMove.
+// applyLedgerMove loads a case and changes it for one event of its transfer. No user has asked for the change, so the audit
+// entry names the node. moved is false if the event does not fit how far the transfer has come, and nothing was changed.
 func (cs *Cases) applyLedgerMove(tx domain.Tx, id domain.CaseID, move custodyMove) (c domain.Case, moved bool, err error) {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
@@ -303,8 +305,8 @@ func (cs *Cases) applyLedgerMove(tx domain.Tx, id domain.CaseID, move custodyMov
 	return f.c, true, cs.recordCustody(tx, f.c, move)
 }
 
-// applyMove changes the case, its HandoffLink and its history, and saves the case. If the link is not at the stage
-// move.from, as when the node reads a ledger event twice, it changes nothing and moved is false.
+// applyMove changes a case for one event of its transfer, adds that to the case's history, and saves the case. If the
+// transfer is not at the stage move.from, as when the node reads a ledger event twice, it changes nothing and moved is false.
 func (f *caseTx) applyMove(move custodyMove) (moved bool, err error) {
 	link, err := f.linkOf(move.handoff)
 	if err != nil {
@@ -328,7 +330,7 @@ func (f *caseTx) applyMove(move custodyMove) (moved bool, err error) {
 		return false, err
 	}
 	move.step.Handoff = move.handoff
-	// The case has the time of the arrival only while it waits for the handover. Afterwards its history has it.
+	// Case.Arrived is kept only until this balai becomes responsible. The time of the arrival then goes into the case's history.
 	if move.to == linkReceived {
 		move.step.Arrived = f.c.Arrived
 	}
@@ -339,7 +341,7 @@ func (f *caseTx) applyMove(move custodyMove) (moved bool, err error) {
 	return true, f.Save(false)
 }
 
-// changeCase gives the case the state and the fields of a move.
+// changeCase sets the state and the other fields that a case has after one event of its transfer. It does not save the case.
 func (f *caseTx) changeCase(move custodyMove) (err error) {
 	f.c, err = f.c.Move(move.state)
 	if err != nil {
@@ -349,9 +351,9 @@ func (f *caseTx) changeCase(move custodyMove) (err error) {
 	return nil
 }
 
-// changeClosedCase is changeCase for a closed case that a merger moves to the successor balai.
+// changeClosedCase applies one event of a transfer to a closed case, which is transferred because its balai merges into another.
 func (f *caseTx) changeClosedCase(move *custodyMove, merger Succession) (err error) {
-	// Case.Move lets only an open case go on offer. The case is never stored as open, so nobody sees it reopened.
+	// Only an open case may be offered for transfer, so the closed one is opened first. That state is never stored, so nobody sees it.
 	if move.to == linkOffered {
 		f.c.State = domain.Open
 	}
@@ -363,8 +365,8 @@ func (f *caseTx) changeClosedCase(move *custodyMove, merger Succession) (err err
 	return nil
 }
 
-// checkRepeated is for an event whose move did not apply. If the transfer has reached the event's stage, the event
-// is a harmless repetition. Otherwise it came out of order, and the error is Conflict.
+// checkRepeated is called when a ledger event of a transfer has not changed the case. If the transfer is already at the stage
+// that the event leads to, the event is a harmless repetition. Otherwise it came out of order, and the error is Conflict.
 func (f *caseTx) checkRepeated(h domain.HandoffID, stage string) error {
 	link, err := f.linkOf(h)
 	if err != nil {
@@ -376,14 +378,14 @@ func (f *caseTx) checkRepeated(h domain.HandoffID, stage string) error {
 	return nil
 }
 
-// recordCustody writes the audit entry of a move in the name of the node.
+// recordCustody writes to the audit log that a transfer has changed a case. The entry names the node as its actor, and no user.
 func (cs *Cases) recordCustody(tx domain.Tx, c domain.Case, move custodyMove) error {
 	entry := domain.Actor{Via: "node"}.Did(domain.Action(move.step.What), ofCustody)
 	entry.Case, entry.Person, entry.Handoff = c.ID, c.Person, move.handoff
 	return cs.cfg.Record(tx, entry)
 }
 
-// linkOf returns the case's link to a handoff. If none is stored, it returns a new one at the stage linkNone.
+// linkOf returns the record of how far the transfer h has changed this case. If none is stored, it returns a new one without a stage.
 func (f *caseTx) linkOf(h domain.HandoffID) (HandoffLink, error) {
 	link := HandoffLink{Handoff: h, At: f.now}
 	if _, err := f.tx.Get(table.CaseHandoffs, string(f.c.ID), string(h), &link); err != nil {
@@ -392,7 +394,7 @@ func (f *caseTx) linkOf(h domain.HandoffID) (HandoffLink, error) {
 	return link, nil
 }
 
-// setLink stores that a handoff has now reached a stage.
+// setLink stores the stage that the transfer h has now reached for this case.
 func (f *caseTx) setLink(h domain.HandoffID, stage string) error {
 	link, err := f.linkOf(h)
 	if err != nil {

@@ -9,38 +9,39 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// A group holds the writes of all updates that share one commit, and so one sync of the disk. A later update of the group
-// reads the writes of the earlier ones as if they were already stored.
+// A group holds the writes of all transactions that are committed together, with one fsync. A later transaction of
+// the group reads the writes of the earlier ones as if they were already stored.
 type group struct {
-	mem       *memory            // mem is a copy of the store's rows in memory, with the group's writes added.
-	items     []*item            // items are the group's writes, in the order in which they were made.
-	keys      map[string]dataKey // keys caches the data keys that the group has used, by owner.
-	nextKey   uint64             // nextKey is the number that the next new data key will get.
-	size      int                // size is how many bytes the group has written.
-	diskIsLow bool               // diskIsLow says that the disk is nearly full, so only the tables of Config.Reserve may be written.
+	mem       *memory            // mem is a copy of the rows that the store keeps in memory, with this commit's writes added.
+	items     []*item            // items are the writes of this commit, in the order in which they were made.
+	keys      map[string]dataKey // keys caches the encryption keys used in this commit, by the case or other owner of the rows.
+	nextKey   uint64             // nextKey is the number that the next new encryption key will get.
+	size      int                // size is how many bytes the transactions of this commit have written.
+	diskIsLow bool               // diskIsLow says that the disk is nearly full, so only essential tables (Config.Reserve) may be written.
 }
 
 const (
-	groupSize  = 16 << 20  // A commit takes no further update once it has written this many bytes.
-	updateSize = 256 << 20 // An update that has written this many bytes may write no more.
+	groupSize  = 16 << 20  // No further transaction joins a shared commit once that commit holds this many bytes.
+	updateSize = 256 << 20 // A transaction that has written this many bytes may write no more.
 )
 
-// An update is the domain.Tx of one call of DB.Update. It writes to the memory of its group, and remembers how to undo each
-// write, so that a failed update leaves the other updates of the group untouched.
+// An update is the write transaction of one call of DB.Update. It writes to rows in memory that it shares with the other
+// transactions of the same commit. It remembers how to undo each write, so that its failure leaves those others untouched.
 type update struct {
 	view
 	group       *group
 	undo        []undo
-	newOwners   []string // newOwners are the owners for which this update has created a data key.
+	newOwners   []string // newOwners are the cases or other owners of rows for which this transaction has created an encryption key.
 	size        int
 	afterCommit []func()
-	diskFullErr error // diskFullErr is set when a write of this update was refused for lack of disk space.
+	diskFullErr error // diskFullErr is set when a write of this transaction was refused for lack of disk space.
 }
 
-// An undo records one write of an update: the new item, and the item that it replaced in memory, if there was one.
+// An undo records one write of a transaction for a rollback: the new row, and the row that it replaced in memory, if there was one.
 type undo struct{ now, before *item }
 
-// rollBack removes the writes of a failed update from its group's memory, the last one first.
+// rollBack undoes the in-memory writes of a failed transaction, the last one first, so that the other transactions
+// of the same commit neither see nor store them.
 func (u *update) rollBack() {
 	for _, step := range slices.Backward(u.undo) {
 		if step.before != nil {
@@ -54,11 +55,11 @@ func (u *update) rollBack() {
 	}
 }
 
-// addToGroup adds the writes of a successful update to those that the group's commit will store.
+// addToGroup adds the writes of a successful transaction to those that the next commit will store.
 func (u *update) addToGroup() {
 	for _, step := range u.undo {
 		u.group.items = append(u.group.items, step.now)
-		// An item without a sequence number is not committed yet. If the same group overwrites it, it need not be stored at all.
+		// A write without a sequence number is not on disk yet. If the same commit overwrites it, it need not be stored at all.
 		if step.before != nil && step.before.seq == 0 {
 			step.before.replaced = true
 		}
@@ -74,7 +75,7 @@ func (u *update) set(it *item) {
 	u.size += len(it.key) + len(it.value) + len(it.text)
 }
 
-// ownerKey returns the key that encrypts the rows of an owner. If the owner has none yet, it creates one.
+// ownerKey returns the key that encrypts all rows of one owner, which is usually a case. If there is none yet, it creates one.
 func (u *update) ownerKey(owner string) (dataKey, error) {
 	if k, ok := u.group.keys[owner]; ok {
 		return k, nil
@@ -90,13 +91,14 @@ func (u *update) ownerKey(owner string) (dataKey, error) {
 	return u.createOwnerKey(owner)
 }
 
-// createOwnerKey creates the data key of a new owner, and stores it in encrypted form as part of this update.
+// createOwnerKey creates the encryption key for the rows of a new case or other owner. The key is stored, itself
+// encrypted, as part of this transaction.
 func (u *update) createOwnerKey(owner string) (dataKey, error) {
 	k, wrapped, err := newKey(u.db.cfg.Vault, u.group.nextKey)
 	if err != nil {
 		return dataKey{}, err
 	}
-	// The key's number stays used even if this update is rolled back, so that two different keys never share a number.
+	// The key's number stays used even if this transaction is rolled back, so that two different keys never share a number.
 	u.group.nextKey++
 	u.db.ring.put(k.no, k.box)
 	u.group.keys[owner] = k
@@ -106,11 +108,11 @@ func (u *update) createOwnerKey(owner string) (dataKey, error) {
 	return k, nil
 }
 
-// storedKey returns the stored data key of an owner. If the owner has none, the number of the result is 0.
+// storedKey reads the key that encrypts the rows of a case or other owner. If there is none, the number of the result is 0.
 func (v *view) storedKey(owner string) (dataKey, error) {
 	entry := v.stored(inRows, ownerKey(owner))
 	if entry == nil {
-		// An owner whose key was lost to damage must not look like a new owner, or it would get a second key.
+		// A case whose encryption key was lost to disk damage must not look like a new case, or it would get a second key.
 		if v.isLostOwner(owner) {
 			return dataKey{}, ErrDamaged
 		}
@@ -147,7 +149,8 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 	return nil
 }
 
-// checkPut returns an error if the row may not be written, because of its address or the state of the store or the disk.
+// checkPut returns an error if a row may not be written: its table, owner or id is not allowed, the store refuses
+// writes, or the disk is nearly full.
 func (u *update) checkPut(t table.Name, owner, id string) error {
 	if err := u.check(t, owner, id); err != nil {
 		return err
@@ -165,7 +168,8 @@ func (u *update) checkPut(t table.Name, owner, id string) error {
 	return nil
 }
 
-// setRow gives the item its value as JSON. A hotRow is rewritten by many updates, so it is encoded only once, at the commit.
+// setRow encodes the value of a written row as JSON. A row that many transactions rewrite, such as a counter (a
+// hotRow), is encoded only once, at the commit.
 func (it *item) setRow(t table.Name, value any) error {
 	if hot, ok := value.(hotRow); ok {
 		it.decoded = hot
@@ -180,7 +184,7 @@ func (it *item) setRow(t table.Name, value any) error {
 	return nil
 }
 
-// markTableOwned records, once for each table, that the table has rows of an owner other than the node.
+// markTableOwned records, once for each table, that the table has rows of a case or another owner, and not only node-wide rows.
 func (u *update) markTableOwned(t table.Name) {
 	if u.db.hasOwned(t) {
 		return
@@ -198,7 +202,7 @@ func (u *update) Delete(t table.Name, owner, id string) error {
 	if err := u.db.refusal(t); err != nil {
 		return err
 	}
-	// A deletion is an item without a value, which hides the stored row from later reads.
+	// A deletion is recorded as a write without a value, which hides the stored row from later reads.
 	u.set(&item{key: itemKey(t, owner, id)})
 	return nil
 }
@@ -233,8 +237,8 @@ func (db *DB) Watch(f func(t table.Name, owner, id string)) {
 	db.watcher.Store(&all)
 }
 
-// frozenView returns a view of the update's rows for Each and All, whose callback may write while they iterate. The
-// iteration may or may not see the rows that the callback writes.
+// frozenView returns a snapshot of the transaction's rows to iterate over, so that the callback of Each or All may
+// write meanwhile. The iteration may or may not see the rows that the callback writes.
 func (u *update) frozenView() *view {
 	v := u.view
 	v.mem = u.mem.Clone()

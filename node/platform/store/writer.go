@@ -12,14 +12,14 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// runWriter is the only goroutine that commits. It takes the waiting updates from the queue, and commits them in groups that
-// share one sync of the disk. It ends when the queue is closed and empty, after it has copied all commits to node.db.
+// runWriter is the only goroutine that commits. It takes the waiting transactions from the queue, and commits several with one fsync
+// of the write-ahead journal. It ends when the queue is closed and empty, after it has copied all commits to the database file.
 func (db *DB) runWriter() {
 	var jobs []*job
 	endedNormally := false
 	defer close(db.written)
 	defer func() {
-		// A checkpoint that runs in the background must end before the writer does, because the files are closed after that.
+		// A background copy from the journal to the database file must end before the writer does, because both are closed after that.
 		_ = db.awaitCheckpoint()
 		if !endedNormally {
 			db.failAfterWriterExit(jobs)
@@ -42,13 +42,13 @@ func (db *DB) runWriter() {
 		db.figures.commit(len(jobs))
 	}
 	if db.broken() == nil {
-		// If this last checkpoint fails, no commit is lost, because the next start reads them from the journal.
+		// If this last copy to the database file fails, no commit is lost, because the next start reads them from the journal.
 		_ = db.checkpointAll()
 	}
 	endedNormally = true
 }
 
-// failAfterWriterExit stops the store and answers every waiting update with an error, so that no caller waits for ever. It is
+// failAfterWriterExit stops the store and fails every waiting transaction, so that no caller waits for ever. It is
 // needed only if a transaction ends the writer goroutine with runtime.Goexit, as testing.T.Fatal does.
 func (db *DB) failAfterWriterExit(taken []*job) {
 	_ = db.fail(errors.New("store: a transaction ended the writer"))
@@ -73,8 +73,8 @@ func (db *DB) runAlone(j *job) {
 	j.answer(j.alone())
 }
 
-// commit runs the updates in jobs one after the other, starting at the index from, and stores all successful ones with one
-// sync. It may append newly queued updates to jobs. It returns the index of the first update that is left for the next commit.
+// commit runs the transactions in jobs one after the other, starting at the index from, and stores all successful ones with
+// one fsync. It may append newly queued ones to jobs. It returns the index of the first one that is left for the next commit.
 func (db *DB) commit(jobs *[]*job, from int) (next int) {
 	diskIsLow, err := db.lowBeforeCommit()
 	if err := errors.Join(db.broken(), err); err != nil {
@@ -108,7 +108,7 @@ func (db *DB) commit(jobs *[]*job, from int) (next int) {
 	return next
 }
 
-// failQueued answers with err every job that has neither started nor been cancelled.
+// failQueued returns err to the caller of every queued transaction that has neither started nor been cancelled.
 func failQueued(jobs []*job, err error) {
 	for _, j := range jobs {
 		if j.state.CompareAndSwap(queued, running) {
@@ -117,13 +117,13 @@ func failQueued(jobs []*job, err error) {
 	}
 }
 
-// joinWindow is how long after its start a commit still takes newly queued updates. It is short, because the first updates of
-// the commit wait for their answer meanwhile.
+// joinWindow is how long after its start a commit still takes in newly queued transactions, to share its fsync
+// with them. It is short, because the first transactions of the commit wait meanwhile.
 const joinWindow = 2 * time.Millisecond
 
-// runUpdates runs the functions of jobs in memory, starting at the index from, until none is left or the group is full. It
-// answers the updates that fail at once, and returns the successful ones, which must wait for the sync. After an error no
-// update has run.
+// runUpdates runs the queued transactions in memory, starting at the index from, until none is left or the commit
+// is too large. A transaction that fails gets its error at once. The successful ones are returned, because they
+// must wait for the fsync. If err is not nil, none has run.
 func (db *DB) runUpdates(g *group, jobs *[]*job, from int) (succeeded []*job, next int, err error) {
 	tx, err := db.begin()
 	if err != nil {
@@ -134,8 +134,8 @@ func (db *DB) runUpdates(g *group, jobs *[]*job, from int) (succeeded []*job, ne
 	base := tx.view(g.mem)
 	undoBuffer := make([]undo, 0, 2*usualRowsPerUpdate)
 	for next = from; g.size <= groupSize; next++ {
-		// Newly queued updates join this commit only while none has failed. A caller that was refused for a full disk may
-		// try again at once, and needs a new commit, which checks the free space again.
+		// Newly queued transactions join this commit only while none has failed. A caller that was refused for a full disk
+		// may try again at once, and needs a new commit, which checks the free space again.
 		noneFailed := len(succeeded) == next
 		if next == len(*jobs) && noneFailed {
 			*jobs = append(*jobs, db.takeLateUpdates(next)...)
@@ -145,7 +145,7 @@ func (db *DB) runUpdates(g *group, jobs *[]*job, from int) (succeeded []*job, ne
 		}
 		j := (*jobs)[next]
 		if !j.state.CompareAndSwap(queued, running) {
-			continue // The update's caller has cancelled it while it was queued.
+			continue // The caller has cancelled this transaction while it was queued.
 		}
 		u := &update{view: *base, group: g, undo: undoBuffer[:0]}
 		if err := db.runUpdate(j, u); err != nil {
@@ -161,21 +161,21 @@ func (db *DB) runUpdates(g *group, jobs *[]*job, from int) (succeeded []*job, ne
 	return succeeded, next, nil
 }
 
-// takeLateUpdates returns the updates that were queued while the current commit ran its first ones, so that they share its
-// sync. taken is how many updates the commit has so far.
+// takeLateUpdates returns the transactions that were queued while the current commit ran its first ones, so that
+// they share its fsync. taken is how many transactions the commit has so far.
 func (db *DB) takeLateUpdates(taken int) []*job {
 	if db.figures.hanging() >= joinWindow {
 		return nil
 	}
 	waiting, _ := db.queue.len()
 	if waiting == 0 && max(taken, db.lastGroup) > 1 {
-		// Several callers are writing, and those of the last commit may be about to queue their next update. Let them run.
+		// Several goroutines are writing, and those of the last commit may be about to queue their next transaction. Let them run.
 		runtime.Gosched()
 	}
 	return db.queue.updates(db.cfg.MaxGroup - taken)
 }
 
-// runUpdate calls the function of one update. A panic in it becomes that update's error, so that the writer keeps running.
+// runUpdate calls the function of one transaction. A panic in it becomes that transaction's error, so that the writer keeps running.
 func (db *DB) runUpdate(j *job, u *update) (err error) {
 	defer func() {
 		u.ended = true
@@ -185,12 +185,12 @@ func (db *DB) runUpdate(j *job, u *update) (err error) {
 			err = fmt.Errorf("store: a transaction panicked (%T)", p)
 		}
 	}()
-	// The updates of a group share one reader of the file. A damaged page that an earlier one met must not fail this one.
+	// The transactions of one commit share a reader of the database file. A damaged page that an earlier one met must not fail this one.
 	u.file.failed = false
 	if err := u.file.outcome(j.f(u)); err != nil {
 		return err
 	}
-	// A write that was refused for lack of space fails the whole update, even if its function has ignored the error.
+	// A write that was refused for lack of space fails the whole transaction, even if its function has ignored the error.
 	return u.diskFullErr
 }
 
@@ -204,8 +204,8 @@ func (db *DB) runHook(hook func()) {
 	hook()
 }
 
-// flush encrypts the writes of a group and appends them to the journal as one record, so that a crash keeps all or none of
-// them. Only then do readers see them. If the journal fails, the store stops, because nobody knows what the disk holds then.
+// flush encrypts the writes of one commit and appends them to the write-ahead journal as one record, so that a crash keeps all
+// or none. Only then do readers see them. If that write fails, the store stops, because nobody knows what the disk holds then.
 func (db *DB) flush(g *group) error {
 	items := g.finalItems()
 	if len(items) == 0 {
@@ -217,9 +217,10 @@ func (db *DB) flush(g *group) error {
 	db.sealAll(items)
 	seq := db.journals.seq + 1
 	for _, it := range items {
-		// The item stays in memory until the next checkpoint, so it must keep neither its plain text nor its key.
+		// The row stays in memory until it is copied to the database file, so it must keep neither its plain text nor its
+		// encryption key.
 		it.seq, it.text, it.box = seq, nil, dataKey{}
-		// The only metadata that an update writes is the mark of markTableOwned.
+		// A transaction writes only one kind of metadata: the flag that a table has more than node-wide rows. Cache that flag.
 		if it.key[0] == inMeta {
 			db.owned.Store(table.Name(it.key[1+len(ownedStart):]), true)
 		}
@@ -242,7 +243,7 @@ func (db *DB) flush(g *group) error {
 	return nil
 }
 
-// encodeHotRows encodes the rows whose encoding update.Put has left to the commit.
+// encodeHotRows encodes the frequently rewritten rows, such as counters. Put leaves that to the commit, so that it happens only once.
 func encodeHotRows(items []*item) error {
 	for _, it := range items {
 		if it.decoded == nil {
@@ -257,14 +258,14 @@ func encodeHotRows(items []*item) error {
 	return nil
 }
 
-// finalItems returns the writes of the group without those that a later write of the same group has overwritten.
+// finalItems returns the writes of a commit without those that a later write of the same commit has overwritten.
 func (g *group) finalItems() []*item {
 	return slices.DeleteFunc(g.items, func(it *item) bool { return it.replaced })
 }
 
 // sealAll compresses and encrypts the rows among items. If there are many, it uses all processors.
 func (db *DB) sealAll(items []*item) {
-	// Sealing one row takes about ten microseconds, so another goroutine pays off only for this many rows.
+	// Encrypting one row takes about ten microseconds, so another goroutine pays off only for this many rows.
 	const rowsPerWorker = 16
 	seal := func(items []*item) {
 		var scratch []byte

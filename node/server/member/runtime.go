@@ -19,15 +19,15 @@ import (
 	"serasi/replication/ledger"
 )
 
-// A FederationRuntime is all that an admitted node runs to work with the other members: the port between balai, the Raft
-// log, the gRPC client and servers, and gossip. Member.connect starts them in that order.
+// A FederationRuntime is all that a node runs to work with the other balai once they have admitted it: the TLS listener
+// for their connections, the Raft log, the gRPC client and servers, and gossip. Member.connect starts them in that order.
 type FederationRuntime struct {
 	local
-	signKey []byte    // the public signing key that this run uses
-	tlsCert []byte    // the certificate of the TLS key that this run uses
-	since   time.Time // when this run connected
+	signKey []byte    // the public key with which others verify what this node signs
+	tlsCert []byte    // the certificate with which this node authenticates to other balai
+	since   time.Time // when this runtime was started
 
-	// resumed is true if an earlier start has opened the ledger of this incarnation. Missing Raft files then mean a loss.
+	// resumed is true if the node has run Raft under its current Raft id before. Missing Raft files then mean that data was lost.
 	resumed bool
 
 	endpoint *link.Endpoint
@@ -44,14 +44,15 @@ type FederationRuntime struct {
 	way       wayState
 	voting    votingView
 	rollCall  rollCall
-	health    atomic.Pointer[map[string]heardHealth] // the health that each member last reported, by its code
-	versions  sync.Map                               // the program version that each member last reported, by its code
-	asked     sync.Map                               // when refreshPeers last called each member, by its code
-	positions sync.Map                               // the toldPosition that each member last reported, by its code
+	health    atomic.Pointer[map[string]heardHealth] // the health that each other balai last reported, by balai code
+	versions  sync.Map                               // the program version that each other balai last reported, by balai code
+	asked     sync.Map                               // when this node last asked each other balai for its status, by balai code
+	positions sync.Map                               // the newest ledger event that each other balai has reported having, by balai code
 	reopening atomic.Bool                            // true once the node is about to close and open again
-	deferring sync.Mutex                             // held while the stored deferred or withdrawn invitations are updated
+	// held while updating the stored invitations of new balai that still wait for the ledger or were withdrawn
+	deferring sync.Mutex
 
-	done    context.Context // ends when close begins, and stops the workers
+	done    context.Context // done is cancelled when the runtime begins to close, which stops its goroutines
 	stop    context.CancelFunc
 	workers sync.WaitGroup
 }
@@ -59,10 +60,10 @@ type FederationRuntime struct {
 // Ledger returns the replicated log.
 func (rt *FederationRuntime) Ledger() *replication.Replica { return rt.ledger }
 
-// Port returns the port between balai.
+// Port returns the network endpoint through which all connections with other balai go.
 func (rt *FederationRuntime) Port() *link.Endpoint { return rt.endpoint }
 
-// connect starts the FederationRuntime of an admitted node. If one part fails to start, it closes those that have started.
+// connect starts Raft, gRPC and gossip on a node that the other balai have admitted. If one fails to start, it closes the others.
 func (m *Member) connect(id datadir.Identity) error {
 	c := &FederationRuntime{local: m.local, since: time.Now()}
 	c.id = id
@@ -77,7 +78,7 @@ func (m *Member) connect(id datadir.Identity) error {
 
 	c.workers.Go(func() {
 		if id.Renew {
-			// A node that was restored or has rejoined is a new incarnation, which the ledger must accept first.
+			// A node that was restored from a backup or has lost its Raft files has a new Raft id, which the ledger must accept first.
 			c.renew()
 		}
 		c.stayReachable()
@@ -87,13 +88,13 @@ func (m *Member) connect(id datadir.Identity) error {
 	m.conn.Store(c)
 	c.workers.Go(func() { m.rememberNewMembers(c) })
 
-	// The features were opened before Raft and hold a placeholder for the ledger, which now gets the real one.
+	// The node's features were created before Raft started, with a placeholder for the ledger. It now gets the real ledger.
 	m.ledger.arrive(c.ledger)
 	return nil
 }
 
-// openPort opens the port between balai. Until followMembers reads the ledger, the port accepts only the members
-// that are stored with this node's identity.
+// openPort starts listening for other balai. Until the list of members has been read from the ledger, it accepts
+// only the balai that are stored with this node's identity.
 func (rt *FederationRuntime) openPort() (err error) {
 	registry := link.NewRegistry()
 	if err := registry.Set(linkPeers(rt.id.Introduced)); err != nil {
@@ -104,7 +105,7 @@ func (rt *FederationRuntime) openPort() (err error) {
 		return err
 	}
 
-	// A node that nobody can dial needs relays. It starts from what its last run found out about its reachability.
+	// A node that nobody can dial, as behind NAT, needs other balai to relay for it. At first it assumes what its last run found out.
 	rt.address.stranded = func() bool { return rt.closed() && len(rt.endpoint.Relays()) == 0 }
 	rt.way.closed.Store(rt.id.Closed)
 	rt.way.surveyed = time.Now()
@@ -117,7 +118,7 @@ func (rt *FederationRuntime) openPort() (err error) {
 	return nil
 }
 
-// listen opens the port between balai for the members in a registry.
+// listen opens the TLS endpoint for connections with other balai. registry lists the balai that it accepts as members.
 func listen(f *datadir.Folder, id datadir.Identity, registry *link.Registry) (*link.Endpoint, error) {
 	conf, err := portConfig(f, id, registry)
 	if err != nil {
@@ -151,7 +152,7 @@ func portConfig(f *datadir.Folder, id datadir.Identity, registry *link.Registry)
 	}, nil
 }
 
-// openLedger starts Raft on the port between balai.
+// openLedger starts Raft, on the network endpoint that all connections with other balai share.
 func (rt *FederationRuntime) openLedger() (err error) {
 	conf := rt.runningLedgerConfig()
 	rt.ledger, err = replication.Open(conf)
@@ -161,12 +162,12 @@ func (rt *FederationRuntime) openLedger() (err error) {
 	if err != nil {
 		return fmt.Errorf("open the ledger: %w", err)
 	}
-	// If the data folder is a copy, the Raft log has now recorded that, so the folder can drop its own mark.
+	// If the data folder was copied from elsewhere, Raft's files now record that, so the folder's own flag for it can be cleared.
 	return rt.folder.SettleCopy()
 }
 
-// replaceFormerLedger removes the Raft files of the former incarnation, and opens an empty log. Those files are
-// still there if the node crashed after it stored its new identity and before it removed them.
+// replaceFormerLedger removes the Raft files that belong to this node's previous Raft id, and opens an empty log.
+// Those files are still there if the node crashed after it stored its new id and before it removed them.
 func replaceFormerLedger(conf replication.Config) (*replication.Replica, error) {
 	if err := replication.Wipe(conf.Dir); err != nil {
 		return nil, err
@@ -174,7 +175,8 @@ func replaceFormerLedger(conf replication.Config) (*replication.Replica, error) 
 	return replication.Open(conf)
 }
 
-// runningLedgerConfig adds to ledgerConfig the network, and the callbacks by which Raft learns about the other members.
+// runningLedgerConfig returns the Raft configuration of a running node: the basic settings, the network, and the
+// callbacks that report on the other balai.
 func (rt *FederationRuntime) runningLedgerConfig() replication.Config {
 	conf := ledgerConfig(rt.folder, rt.id)
 	conf.Network = RaftNetwork{rt.endpoint}
@@ -198,7 +200,7 @@ func (rt *FederationRuntime) runningLedgerConfig() replication.Config {
 	return conf
 }
 
-// ledgerConfig returns the configuration with which a command opens the Raft log of a stopped node. It has no network.
+// ledgerConfig returns the basic Raft settings, without a network. Command-line tools use them to open the log of a stopped node.
 func ledgerConfig(f *datadir.Folder, id datadir.Identity) replication.Config {
 	t := f.Config.Tuning
 	timing := t.Raft
@@ -235,7 +237,8 @@ func ledgerConfig(f *datadir.Folder, id datadir.Identity) replication.Config {
 	return c
 }
 
-// introducedToRaft converts the members that are stored with a node's identity. It skips one whose Raft id cannot be read.
+// introducedToRaft returns the balai that this node was told of when it joined, in the form that the Raft replica
+// needs. It skips one whose Raft id cannot be parsed.
 func introducedToRaft(id datadir.Identity) (members []replication.Introduced) {
 	for _, stored := range id.Introduced {
 		var raftID ledger.RaftID
@@ -307,7 +310,7 @@ func (rt *FederationRuntime) close() error {
 	return errors.Join(errs...)
 }
 
-// RaftNetwork gives Raft its connections, through the port between balai.
+// RaftNetwork gives Raft its connections, through the endpoint that all connections with other balai share.
 type RaftNetwork struct{ Endpoint *link.Endpoint }
 
 func (r RaftNetwork) Listener() net.Listener { return r.Endpoint.Listener(link.Raft) }

@@ -22,7 +22,7 @@ type Response struct {
 // ApplyBatch applies committed entries to the state in memory, and returns one Response for each command. After an entry
 // fails, it applies none of the later ones. The state then lags behind the other nodes' ledger, but never differs from it.
 func (sm *FSM) ApplyBatch(entries []*raft.Log) (responses []any, err error) {
-	// If the flusher has fallen far behind, applying waits for a flush, so that the unwritten rows cannot fill the memory.
+	// If writing to disk has fallen far behind, applying waits for it, so that the unwritten rows cannot fill the memory.
 	if sm.isFull() {
 		sm.Flush()
 	}
@@ -33,7 +33,7 @@ func (sm *FSM) ApplyBatch(entries []*raft.Log) (responses []any, err error) {
 	responses = make([]any, len(entries))
 	for i, e := range entries {
 		if e.Index <= sm.applied.Load() {
-			// After a restart Raft repeats entries that ledger.db already contains. No proposer waits for their responses.
+			// After a restart Raft repeats entries whose effects are already on disk. No caller waits for their responses.
 			responses[i] = Response{Err: errAppliedBefore}
 			continue
 		}
@@ -84,8 +84,8 @@ func (sm *FSM) applyCommand(s *stack, e *raft.Log) (a Response, err error) {
 	return Response{Result: r}, err
 }
 
-// stack returns the current state as a ledger.KV: the rows that are not flushed yet, on top of those in ledger.db. The
-// caller must hold sm.mu until it has called the returned function, which releases the file.
+// stack returns the ledger's current rows as one key-value store: the changes in memory, on top of the rows in the
+// file ledger.db. The caller must hold sm.mu until it has called the returned function, which releases the file.
 func (sm *FSM) stack() (*stack, func()) {
 	var tx *bbolt.Tx
 	s := &stack{layers: []*Layer{sm.active}, hot: sm.hot}
@@ -111,8 +111,8 @@ func (sm *FSM) stack() (*stack, func()) {
 	}
 }
 
-// publishRoster makes a change of the members visible at once, before it is flushed. The transport checks the senders and
-// signatures of later entries against that roster.
+// publishRoster makes a change to the list of member balai visible at once, before it is written to disk, because
+// the senders and signatures of later Raft entries are checked against that list.
 func (sm *FSM) publishRoster(s *stack) {
 	n, _, _ := ledger.On(s).Head()
 	sm.roster.Store(sm.roster.Load().next(sm.hot, n))

@@ -11,20 +11,20 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Flushes of ledger.db share the disk with Raft's log, on which every commit waits. So after each flush, the flusher pauses
-// for a multiple of the time that the flush took. A caller that cannot wait for that, such as Log.Fresh, calls Flush itself.
+// A flush writes applied changes to ledger.db, on the same disk as Raft's log, for which every commit waits. So the background
+// flusher pauses after each flush, for a multiple of the time that it took. A caller that cannot wait calls Flush itself.
 const (
 	// pauseFactor is how many times as long as a flush the pause after it lasts, up to maxPause.
 	pauseFactor = 16
 	maxPause    = 250 * time.Millisecond
 
-	// maxSkippedPause is how much pause the flusher may skip after being idle, so that the few commands of one handoff step
-	// are flushed at once.
+	// maxSkippedPause is how much of its pauses between disk writes the flusher may skip after being idle, so that the
+	// few commands of one step of a transfer are written without delay.
 	maxSkippedPause = 4 * maxPause
 )
 
-// Under load the flusher pauses longer. Each flush rewrites the last page of every kind of row and the pages above it, so
-// a few large flushes write much less than many small ones.
+// Under load, the pauses between writes of ledger.db are longer. Each write replaces the last B+tree page of every
+// kind of row and the pages above it, so a few large writes cost much less than many small ones.
 const (
 	// A flush of at least busyRows rows, which is about ten commands, is followed by a pause of busyPauseFactor times its duration.
 	busyRows        = 50
@@ -124,8 +124,8 @@ func (sm *FSM) stopAfterFailedFlush(err error) {
 	sm.conf.OnFault(fmt.Errorf("%w: ledger.db: %w", disk.ErrDisk, err))
 }
 
-// takeBatch sets the unwritten changes aside for a flush and starts an empty layer, so that applying can go on during the
-// write. It reports false if there is nothing to write, or if the state machine has stopped.
+// takeBatch sets the unwritten changes aside for a write to disk, and collects new ones separately, so that applying
+// can go on during that write. It reports false if there is nothing to write, or if the state machine has stopped.
 func (sm *FSM) takeBatch() (flushBatch, bool) {
 	sm.mu.Lock()
 	defer sm.mu.Unlock()
@@ -137,7 +137,7 @@ func (sm *FSM) takeBatch() (flushBatch, bool) {
 	sm.dirty = false
 	batch := flushBatch{rows: sm.flushing, index: sm.applied.Load(), term: sm.term}
 	batch.seen = sm.Promises.take(batch.index, batch.term)
-	// A run is a range of entries with the same Raft term. Only the runs that have grown since the last flush are written.
+	// sm.runs lists the ranges of entries that share a Raft term. Only the ranges that have grown since the last flush are written.
 	flushedIndex := sm.flushed.Load().Index
 	for i := len(sm.runs); i > 0 && sm.runs[i-1].last > flushedIndex; i-- {
 		batch.runs = append(batch.runs, sm.runs[i-1])
@@ -145,7 +145,7 @@ func (sm *FSM) takeBatch() (flushBatch, bool) {
 	return batch, true
 }
 
-// writeBatch commits a batch to ledger.db, and returns the position that the file has then reached.
+// writeBatch commits applied changes to ledger.db, and returns how far that file has then followed the Raft log.
 func (sm *FSM) writeBatch(batch flushBatch) (flushed Mark, err error) {
 	defer disk.RecoverDamage(&err, disk.TrapFaults())
 	defer sm.conf.Watchdog.Watch("writing ledger.db")()
@@ -189,7 +189,7 @@ func (sm *FSM) putBatch(tx *bbolt.Tx, batch flushBatch) error {
 	return tx.Bucket(metaBucket).Put(appliedKey, be(batch.index, batch.term))
 }
 
-// writeTo writes the layer's rows to kv in key order, because bbolt's B+tree inserts sorted keys fastest.
+// writeTo writes these changed rows to kv in key order, because bbolt's B+tree inserts sorted keys fastest.
 func (y *Layer) writeTo(kv ledger.KV) {
 	for _, t := range y.tables {
 		if t == nil {

@@ -62,8 +62,8 @@ func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err e
 	}
 }
 
-// admitAppend checks an append and prepares it for Raft. If Raft then accepts the entries, the returned function records the
-// sender's term and last index, so that this node notices if the sender later returns without them.
+// admitAppend checks an AppendEntries request and prepares it for Raft. If Raft then accepts the entries, the returned
+// function records the sender's term and last index, so that this node notices if the sender later returns having lost them.
 func (g *guard) admitAppend(peer string, req *raft.AppendEntriesRequest) (after func(raft.RPCResponse), err error) {
 	if err := g.checkAppend(req); err != nil {
 		return nil, err
@@ -106,7 +106,7 @@ func (g *guard) checkSender(peer, id string) error {
 	if g.isLedgerVoter(peer, id) || g.isRaftVoter(id, peer) {
 		return nil
 	}
-	// This node's ledger may be too old to know a new voter. It asks other members, so that the sender's next call can pass.
+	// This node's ledger may be too old to know a new voter. It asks other nodes for the list, so that the sender's next call can pass.
 	g.Members.Learn()
 	return errors.New("the sender is no voter, or not in this incarnation")
 }
@@ -139,7 +139,7 @@ func (g *guard) isRaftVoter(id, peer string) bool {
 	return false
 }
 
-// checkAppend checks the order, terms, time stamps and Raft configurations of the entries in an append.
+// checkAppend checks the order, terms, time stamps and Raft configurations of the entries in an AppendEntries request.
 func (g *guard) checkAppend(req *raft.AppendEntriesRequest) error {
 	previousTerm := req.PrevLogTerm
 	conf := g.configuration()
@@ -165,7 +165,7 @@ func (g *guard) checkAppend(req *raft.AppendEntriesRequest) error {
 	return nil
 }
 
-// checkConfigurationEntry checks the Raft configuration in entry i of an append against the one before it, and returns it.
+// checkConfigurationEntry checks the Raft configuration in entry i of the request against the previous configuration, and returns it.
 func (g *guard) checkConfigurationEntry(req *raft.AppendEntriesRequest, i int, old raft.Configuration) (raft.Configuration, error) {
 	e := req.Entries[i]
 	next, err := fsm.DecodeConfiguration(e.Data)
@@ -225,8 +225,8 @@ func (g *guard) checkNotRewritten(e *raft.Log) error {
 // MaxStampAhead is how far the time stamp of a log entry may be ahead of the voters' clocks before followers refuse the entry.
 const MaxStampAhead = 5 * time.Minute
 
-// checkStamp refuses an entry whose time stamp is far from the voters' clocks. With a stamp from the future, a faulty leader
-// could make all open offers expire at once.
+// checkStamp refuses an entry whose time stamp is far from the voters' clocks. With a stamp from the future, a
+// faulty leader could make the deadlines of all open transfers pass at once.
 func (g *guard) checkStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raft.Configuration) error {
 	entry, isCommand := fsm.CommandIn(e)
 	if !isCommand || e.Index <= g.FSM.Applied() {
@@ -240,8 +240,8 @@ func (g *guard) checkStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raf
 	isCommitted := e.Index <= req.LeaderCommitIndex
 
 	if entry.Stamp > now.Add(MaxStampAhead) {
-		// The leader's claim that a majority has accepted the stamp counts only if most voters themselves report a longer
-		// ledger than this node has.
+		// The time stamp lies in the future. The leader's claim that a majority has accepted it is believed only if most
+		// voters themselves report a longer ledger than this node has.
 		if isCommitted && g.IsBehindMostVoters() {
 			return nil
 		}
@@ -281,8 +281,8 @@ func (g *guard) checkConfiguration(old, next raft.Configuration, index uint64, b
 	return checkRoles(old, next, pendingRoster)
 }
 
-// checkRoles returns an error if the configuration next adds or promotes a server against the ledger's roster. A server of
-// the configuration old may always keep its role or be demoted.
+// checkRoles returns an error if the Raft configuration next adds a server or gives it a vote although the ledger's
+// list of members does not allow that. A server of the configuration old may always keep its role or be demoted.
 func checkRoles(old, next raft.Configuration, roster *fsm.Roster) error {
 	for _, s := range next.Servers {
 		if !mayHaveRole(s, old, roster) {
@@ -333,8 +333,8 @@ func (g *guard) checkInstall(req *raft.InstallSnapshotRequest) (func(raft.RPCRes
 	}, nil
 }
 
-// CheckSnapshotConfiguration checks the Raft configuration of a snapshot against the members r in the snapshot's own history.
-// Roles may have changed since that configuration was made, so a server also counts as a voter if this node knows it as one.
+// CheckSnapshotConfiguration checks the Raft configuration of a snapshot against r, the list of members in that snapshot's ledger.
+// Voters may have changed since that configuration was made, so a server also counts as a voter if this node knows it as one.
 func (t *Transport) CheckSnapshotConfiguration(conf raft.Configuration, r *fsm.Roster) error {
 	for _, s := range conf.Servers {
 		code := ledger.NodeID(s.Address)
