@@ -12,34 +12,34 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Act takes a step of a handoff, such as "accept", in the name of this balai. The step is checked against the events that
-// this node has pulled, and is written to the outbox. It takes effect when the ledger commits it. Until then, the
-// returned handoff shows it as Pending.
+// Act takes a step of a transfer or referral, such as "accept", in the name of this balai.
+// The step is checked against the ledger events that this node has applied, and is queued in the outbox.
+// It takes effect when the ledger commits it. Until then, the returned handoff shows it as Pending.
 //
-// A "receive" waits in the outbox until the case file has arrived and was checked. A "withdraw"
-// of an offer that was never sent ends the offer at once.
+// A "receive", which completes a transfer, stays queued until the case file has been downloaded and verified.
+// A "withdraw" of an offer that was never sent to the ledger ends the offer at once.
 //
-// The steps "withdraw", "cancel" and "confirm-cancel" take a handoff back. Nothing happens unless all of this holds:
+// The steps "withdraw", "cancel" and "confirm-cancel" take a transfer or referral back. Nothing happens unless all of this holds:
 //
 //   - act is a step that people take, and not one that the node takes by itself (else Invalid)
-//   - unless the step takes back, this node's ledger has not diverged and has caught up after a restore (else Unavailable)
+//   - unless the step takes back, this node's copy of the ledger can be trusted, also after a restore (else Unavailable)
 //   - the handoff is known at this node, and is not confidential to the user (else NotFound)
 //   - the user has the right that permission.RightFor names for the step (else Forbidden)
 //   - unless the step only ends the handoff or protects the person, the person has not objected (else Forbidden or Invalid)
-//   - an offer that the step answers is not from a member that must upgrade (else Conflict)
+//   - an offer that the step answers is not from a balai that must upgrade its software (else Conflict)
 //   - unless the step takes back, no other step of the handoff waits in the outbox (else Conflict)
-//   - the ledger's table of moves allows this balai the step at the current stage (else Conflict)
+//   - the ledger's rules allow this balai the step at the current stage (else Conflict)
 //   - for a "receive", the case file is not known to be lost (else Conflict)
 //   - input is well formed, including its day and its worker (else Invalid, with the fields)
-//   - a step that parts a child from their carer states why (else Invalid, with the field "separation")
+//   - a step that separates a child from their carer states why (else Invalid, with the field "separation")
 func (svc *Service) Act(
 	ctx context.Context, by domain.Actor, id domain.HandoffID, act string, input referral.StepInput,
 ) (referral.Handoff, error) {
 	return svc.act(ctx, by, id, act, input, func(*domain.GuardedTx) error { return nil })
 }
 
-// act implements Act. It calls alsoWrite inside the transaction of the step, so that SignPrepared can
-// mark a draft as sent in the same commit.
+// act implements Act. It calls alsoWrite inside the transaction that queues the step, so that a caller that sends a saved draft can mark
+// the draft as sent in the same commit.
 func (svc *Service) act(
 	ctx context.Context, by domain.Actor, id domain.HandoffID, name string, input referral.StepInput, alsoWrite func(*domain.GuardedTx) error,
 ) (referral.Handoff, error) {
@@ -48,11 +48,11 @@ func (svc *Service) act(
 	if !isKnown || !isForPeople {
 		return referral.Handoff{}, domain.Invalid.Because("there is no such step of a handoff")
 	}
-	// The access check lets a user take a handoff back even while their access is suspended after a restore.
-	// That exception must not decide what they see afterwards, so viewer keeps the user's ordinary rights.
+	// A user may withdraw or cancel a transfer even while their access is suspended after a restore from backup.
+	// That exception must not let them read more, so the result is built for viewer, which has only the user's ordinary rights.
 	viewer := by
 	by.TakesBack = outbox.TakesBack(act)
-	// Taking back is allowed even while this node cannot trust its ledger. The step then waits in the outbox.
+	// Withdrawing or cancelling is allowed even while this node cannot trust its copy of the ledger. The command then stays queued.
 	if !by.TakesBack {
 		if err := svc.replica.Writable(); err != nil {
 			return referral.Handoff{}, err
@@ -92,7 +92,8 @@ func (svc *Service) act(
 	return shown, nil
 }
 
-// openForStep returns the record of a handoff, if the user has the right to take the step and the person has not objected to it.
+// openForStep loads a transfer or referral for a step such as "accept". It fails if the user lacks the right to take that step, or if the
+// person has withdrawn consent or restricted the use of their data in a way that forbids it.
 func (svc *Service) openForStep(
 	tx *domain.GuardedTx, by domain.Actor, id domain.HandoffID, act ledger.Act, input referral.StepInput,
 ) (record.Record, error) {
@@ -110,8 +111,8 @@ func (svc *Service) openForStep(
 	return rec, nil
 }
 
-// finishStep writes what follows from a step that was just queued, and returns the handoff as the user now sees it.
-// It ends the drafts that the step overrules, reports differences in the handover record, and writes the official letter.
+// finishStep does the follow-up work after a step such as "accept" was queued, and returns the handoff as the user now sees it.
+// It closes the drafts that the step makes obsolete, reports any discrepancies on the handover form, and writes the official letter.
 func (svc *Service) finishStep(
 	tx *domain.GuardedTx, by domain.Actor, rec record.Record, act ledger.Act, input referral.StepInput,
 ) (referral.Handoff, error) {
@@ -131,7 +132,7 @@ func (svc *Service) finishStep(
 	return shown, nil
 }
 
-// TryNow retries at once all commands and downloads that are waiting for their next try.
+// TryNow retries at once all ledger commands and downloads that are waiting for their next try.
 // The node would retry them later anyway, so every user who may see the outbox may ask for it.
 func (svc *Service) TryNow(ctx context.Context, by domain.Actor) error {
 	// The empty transaction checks the user's right and writes the audit entry.
@@ -143,7 +144,7 @@ func (svc *Service) TryNow(ctx context.Context, by domain.Actor) error {
 	return nil
 }
 
-// retryAll ends the backoff of all commands and downloads.
+// retryAll makes all waiting ledger commands and downloads retry at once.
 func (svc *Service) retryAll() {
 	svc.outbox.EndAllBackoffs()
 	svc.outbox.Wake()

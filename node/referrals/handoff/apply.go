@@ -13,8 +13,9 @@ import (
 	"serasi/replication/ledger"
 )
 
-// This file applies the events of an ordinary handoff. applymessage.go stores the messages that come with them.
-// The rare cases are in applyrestored.go, for a node that has lost data, and in reassignment.go.
+// This file applies the ledger events of an ordinary transfer or referral. applymessage.go stores the messages that come with
+// them. The rare cases are in applyrestored.go, for a node that has lost data, and in reassignment.go, for a case that
+// changes its balai without a transfer.
 
 // applyEvent writes the local effects of one event of the ledger. Applying the same event again changes nothing.
 func (svc *Service) applyEvent(tx domain.Tx, event pulledEvent) error {
@@ -24,7 +25,7 @@ func (svc *Service) applyEvent(tx domain.Tx, event pulledEvent) error {
 	}
 	switch {
 	case event.Act == ledger.Approve:
-		// An approval is one federation officer's signature on a motion. The decision is a separate event.
+		// Approve is only one official's vote on a proposal, such as reassigning a case. The decision comes as a separate event.
 		return nil
 	case event.Act == ledger.SetBack:
 		return svc.followSetBack(tx, event.Time)
@@ -38,9 +39,9 @@ func (svc *Service) applyEvent(tx domain.Tx, event pulledEvent) error {
 	}
 }
 
-// closeAnsweredRows closes the outbox rows that an event settles, which ends their retries. This is how the sender learns for
-// certain that a command was committed, even if it crashed before the ledger's answer arrived.
-// It returns the message that staff wrote with the committed step, or an empty message.
+// closeAnsweredRows ends the retries of the queued commands that a ledger event commits or makes void.
+// This is how a node learns for certain that its command was committed, even if it crashed before the ledger's answer arrived.
+// It returns the message that staff wrote with the committed command, or an empty message.
 func (svc *Service) closeAnsweredRows(tx domain.Tx, event pulledEvent) (record.Message, error) {
 	if event.Actor != ledger.NodeID(svc.cfg.Balai) {
 		return record.Message{}, nil
@@ -57,7 +58,7 @@ func (svc *Service) closeAnsweredRows(tx domain.Tx, event pulledEvent) (record.M
 			}
 			continue
 		}
-		// Closing an outbox row deletes its message, so the message is read first.
+		// Closing an outbox row deletes the message that staff wrote with its command, so the message is read first.
 		message, err = outbox.LoadMessage(tx, row)
 		if err != nil {
 			return record.Message{}, err
@@ -69,26 +70,27 @@ func (svc *Service) closeAnsweredRows(tx domain.Tx, event pulledEvent) (record.M
 	return message, nil
 }
 
-// commits reports whether the event is the command that an outbox row was waiting to get committed.
+// commits reports whether the ledger event is the result of the command that is queued in an outbox row.
 func (event pulledEvent) commits(row outbox.Row) bool {
 	return row.Command == event.command.ID || event.commitsRestoredRow(row)
 }
 
-// voids reports whether the event withdraws the offer that still waits in an outbox row. The ledger will never accept that offer.
+// voids reports whether the event withdraws a transfer or referral whose opening command (the offer) is still queued in row.
+// The ledger has stored the withdrawal, and so will never accept that offer.
 func (event pulledEvent) voids(row outbox.Row) bool {
 	isOfferOfSameHandoff := row.Offer != nil && row.Handoff == event.handoffID()
 	return event.Act == ledger.Withdraw && isOfferOfSameHandoff
 }
 
-// applyHandoffEvent updates the record of a handoff, its correspondence and its case.
-// ownMessage is what staff of this balai wrote with the step, if the step is theirs.
+// applyHandoffEvent applies a ledger event to the local record of a transfer or referral, to its messages and to its case.
+// ownMessage is what staff of this balai wrote with the command, if the command is theirs.
 func (svc *Service) applyHandoffEvent(tx domain.Tx, event pulledEvent, ownMessage record.Message) error {
 	rec, isKnown, err := record.Load(tx, event.handoffID())
 	if err != nil {
 		return err
 	}
 	if isKnown && rec.Event >= event.N {
-		// The record of the handoff already includes this event, so there is nothing to apply.
+		// This event was applied to the record earlier, so there is nothing to do.
 		return nil
 	}
 	if !isKnown {
@@ -105,7 +107,7 @@ func (svc *Service) applyHandoffEvent(tx domain.Tx, event pulledEvent, ownMessag
 	if err := svc.storeMessage(tx, rec, event, ownMessage); err != nil {
 		return err
 	}
-	// An offer that was withdrawn as a mistake must not count as a referral in the monthly figures.
+	// A transfer or referral that was withdrawn as a mistake must not count in the monthly statistics.
 	if event.Act == ledger.Withdraw && rec.WasSentInError() {
 		if err := record.UncountOffer(tx, rec, svc.cfg.Zone); err != nil {
 			return err
@@ -126,7 +128,8 @@ func (svc *Service) applyHandoffEvent(tx domain.Tx, event pulledEvent, ownMessag
 	return svc.repeatRetractions(tx, rec, event)
 }
 
-// newRecord returns the record for a handoff that this node sees for the first time. Ordinarily that is an offer to this balai.
+// newRecord returns the local record for a transfer or referral that this node sees for the first time.
+// Ordinarily that means that another balai has just offered it a case.
 func (svc *Service) newRecord(tx domain.Tx, event pulledEvent) (record.Record, error) {
 	inLedger := event.handoff
 	handoff := referral.Handoff{
@@ -140,7 +143,7 @@ func (svc *Service) newRecord(tx domain.Tx, event pulledEvent) (record.Record, e
 		Created:     inLedger.Offered.Time(),
 	}
 	rec := record.Record{
-		// There is no local case yet, so the correspondence is stored under the handoff's own id.
+		// There is no local case yet, so the summary and messages are stored under the id of the transfer or referral.
 		Stored:  referral.Stored{Handoff: handoff, Held: string(handoff.ID)},
 		Content: inLedger.Content,
 		SealKey: inLedger.SealKey,
@@ -158,20 +161,20 @@ func (svc *Service) newRecord(tx domain.Tx, event pulledEvent) (record.Record, e
 		rec.Handle = inLedger.Case.String()
 	}
 	if inLedger.Side(ledger.NodeID(svc.cfg.Balai)) != ledger.Destination {
-		// The source writes its record before it sends the offer, so it can lack the record only after losing data.
+		// The sending balai stores its record before it sends anything to the ledger, so it can lack one only after losing data.
 		return svc.rebuildOwnOffer(tx, rec, event)
 	}
 	rec.Erased, err = takeErasedMark(tx, rec.ID)
 	return rec, err
 }
 
-// isBookkeeping reports whether an act leaves the stage of its handoff unchanged.
-// Deliver and Read are receipts, and Fade is the ledger dropping the last message of an ended handoff.
+// isBookkeeping reports whether a kind of ledger event leaves the stage of a transfer or referral unchanged.
+// Deliver and Read confirm that a message arrived or was read, and Fade deletes the last message from the ledger after the end.
 func isBookkeeping(act ledger.Act) bool {
 	return act == ledger.Deliver || act == ledger.Read || act == ledger.Fade
 }
 
-// copyLedgerState copies the stage, times and terms of a handoff from an event into its record.
+// copyLedgerState copies the stage, times and conditions of a transfer or referral from a ledger event into its local record.
 func copyLedgerState(rec *record.Record, event pulledEvent) {
 	rec.Event = event.N
 	if !isBookkeeping(event.Act) {
@@ -183,16 +186,16 @@ func copyLedgerState(rec *record.Record, event pulledEvent) {
 	rec.Epoch = max(rec.Epoch, event.Outcome.Epoch)
 }
 
-// copyStep copies into a record the stage to which a step has moved the handoff, with the step's time and reason.
+// copyStep copies into a local record the stage that a step such as "accept" has led to, with the step's time and reason.
 func copyStep(rec *record.Record, event pulledEvent) {
-	// Staff may have laid the handoff aside because the other balai was gone. A new step makes it current again.
+	// Staff may have shelved this handoff, for example because the other balai had left. A new ledger event puts it back in use.
 	rec.Aside = time.Time{}
 	rec.Stage = event.Outcome.Stage.String()
 	rec.Head = event.Outcome.Head
 	rec.Last = event.Act.String()
 	switch event.Act {
 	case ledger.Depart:
-		// A departure time that the source has already reported is more exact than the time of the commit, so it is kept.
+		// If the time of the person's departure is already known, it is kept, because the ledger's commit may have come much later.
 		if rec.Departed.IsZero() {
 			rec.Departed = event.Time.Time()
 		}
@@ -207,10 +210,10 @@ func copyStep(rec *record.Record, event pulledEvent) {
 	}
 }
 
-// applyToCase updates the local case to match its handoff. The caller stores rec.
+// applyToCase updates the local case after a ledger event of its transfer or referral. The caller stores rec.
 func (svc *Service) applyToCase(tx domain.Tx, rec *record.Record, event pulledEvent) error {
-	// A federation that was recovered from an earlier event may have lost the end of a transfer.
-	// The transfer is then open again, so what this node noted about its lapse is cleared.
+	// A ledger that was rebuilt from older data may lack the event that made a transfer fail.
+	// The transfer is then open again, so this node clears its mark that the person is still being cared for after a failed transfer.
 	if !rec.HasFailed() {
 		if err := record.SettleLapse(tx, rec, ""); err != nil {
 			return err
@@ -227,17 +230,19 @@ func (svc *Service) applyToCase(tx domain.Tx, rec *record.Record, event pulledEv
 	return svc.applyAtSource(tx, rec, event)
 }
 
-// applyAtSource keeps the case of a transfer frozen until the transfer ends, and then hands it over or thaws it.
+// applyAtSource applies a ledger event at the balai that sends a case. The case stays locked until its transfer ends.
+// It then becomes read-only if the other balai has taken it over, and editable again if not.
 func (svc *Service) applyAtSource(tx domain.Tx, rec *record.Record, event pulledEvent) error {
 	if rec.Kind != referral.Transfer {
 		return nil
 	}
-	// The acceptance is noted even if the case was lost, because the destination then has a copy from which to rebuild it.
+	// The acceptance is stored even if this node has lost the case, because the accepting balai may have a copy to rebuild it from.
 	if event.Act == ledger.Accept {
 		rec.Accepted = true
 	}
 	if rec.Case == "" {
-		// This node has lost data and found no case for the transfer. If the case turns up, alignIfNeeded corrects its state.
+		// This node has lost data and found no case for the transfer.
+		// The flag makes Pull check all cases against the ledger, which corrects this one if it has turned up.
 		svc.replica.Misaligned.Store(true)
 		return nil
 	}
@@ -248,7 +253,7 @@ func (svc *Service) applyAtSource(tx domain.Tx, rec *record.Record, event pulled
 	if isBookkeeping(event.Act) || !stage.Ended() {
 		return nil
 	}
-	// Once the transfer has ended, staff no longer need the warning that its packet was lost.
+	// Once the transfer has ended, staff no longer need the warning that its exported case file was lost.
 	if rec.Packet == record.PacketLost {
 		rec.Trouble = ""
 	}
@@ -258,7 +263,7 @@ func (svc *Service) applyAtSource(tx domain.Tx, rec *record.Record, event pulled
 	return svc.thawCase(tx, rec)
 }
 
-// handOverCase turns the source's case into a read-only stub, after the destination has received the person.
+// handOverCase makes the sending balai's copy of a case read-only, after the other balai has received the person.
 func (svc *Service) handOverCase(tx domain.Tx, rec *record.Record, event pulledEvent) error {
 	correspondence, err := record.LoadCorrespondence(tx, *rec)
 	if err != nil {
@@ -283,8 +288,8 @@ func (svc *Service) handOverCase(tx domain.Tx, rec *record.Record, event pulledE
 		return handOverErr
 	}
 
-	// Entries that were added after the freeze must follow the case, even if the case has refused the handover.
-	// A node that rebuilt the record from the ledger cannot tell whether there are any, and so assumes that there are.
+	// Entries that staff added during the transfer must be sent to the case's new balai, even if HandOver was refused above.
+	// A node that lost its record of the transfer cannot tell whether there are any, and so assumes that there are.
 	editedSinceOffer := before.Revision != rec.FrozenRevision
 	if !editedSinceOffer && !rec.RebuiltFromLedger {
 		return handOverErr
@@ -293,9 +298,9 @@ func (svc *Service) handOverCase(tx domain.Tx, rec *record.Record, event pulledE
 	return errors.Join(handOverErr, forwardErr)
 }
 
-// thawCase makes the source's case editable again, after its transfer has ended without a handover.
+// thawCase makes a case editable again at the sending balai, after its transfer has ended without the other balai taking it over.
 func (svc *Service) thawCase(tx domain.Tx, rec *record.Record) error {
-	// A destination that had accepted may have written entries into its copy, so the source fetches them.
+	// If the other balai had accepted the transfer, its staff may have added entries to their copy, so this node downloads them.
 	if rec.Accepted {
 		rec.Follow = record.FollowWanted
 		svc.fetches.Schedule(tx, rec.ID)
@@ -307,8 +312,9 @@ func (svc *Service) thawCase(tx domain.Tx, rec *record.Record) error {
 	return err
 }
 
-// applyAtDestination confirms the delivery of an offer. For a transfer, it starts the download after the acceptance,
-// and takes the case over or releases it when the transfer ends.
+// applyAtDestination applies a ledger event at the balai to which a case is offered.
+// It acknowledges a new offer, and starts to download the case file once this balai has accepted a transfer.
+// When the transfer ends, the case becomes editable here if the person was received, and otherwise stays the sending balai's.
 func (svc *Service) applyAtDestination(tx domain.Tx, rec *record.Record, event pulledEvent) error {
 	if event.Act == ledger.Offer {
 		return svc.confirmDelivery(tx, *rec, event.handoff)
@@ -334,8 +340,8 @@ func (svc *Service) applyAtDestination(tx domain.Tx, rec *record.Record, event p
 	return nil
 }
 
-// confirmDelivery queues the receipt that tells the source that its offer has reached this node.
-// No receipt is needed if the ledger already has one, or if the handoff has ended.
+// confirmDelivery queues the ledger command that tells the sending balai that its offer of a case has reached this node.
+// None is needed if the ledger already has one, or if the transfer or referral has ended.
 func (svc *Service) confirmDelivery(tx domain.Tx, rec record.Record, inLedger ledger.Handoff) error {
 	if inLedger.Delivered != 0 || inLedger.Stage.Ended() {
 		return nil
@@ -343,13 +349,13 @@ func (svc *Service) confirmDelivery(tx domain.Tx, rec record.Record, inLedger le
 	return svc.outbox.QueueReceipt(tx, rec, ledger.Deliver)
 }
 
-// takeOverCase makes the arriving case editable at the destination, after the ledger has committed the handover.
+// takeOverCase makes a case editable at the receiving balai, after the ledger has committed its transfer as completed.
 func (svc *Service) takeOverCase(tx domain.Tx, rec *record.Record, event pulledEvent) error {
-	// The source may have added entries until the handover, so the destination fetches them once more.
+	// The sending balai may have added entries to the case until the transfer was completed, so this node asks for them once more.
 	rec.Follow = record.FollowWanted
 	svc.fetches.Schedule(tx, rec.ID)
 	if rec.Case == "" {
-		// A restore has lost the case file. It is being fetched again, and the case is taken over when it arrives.
+		// A restore from backup has lost the case file. It is being downloaded again, and the case becomes editable when it arrives.
 		return nil
 	}
 	correspondence, err := record.LoadCorrespondence(tx, *rec)
@@ -363,8 +369,8 @@ func (svc *Service) takeOverCase(tx domain.Tx, rec *record.Record, event pulledE
 	return svc.families.AdoptLinks(tx, *rec)
 }
 
-// arrivalTime returns when the person arrived. If the destination's handover names an earlier day that is possible,
-// that is noon of that day. Otherwise it is the time at which the ledger committed the handover.
+// arrivalTime returns when the person arrived at the receiving balai. If its staff entered a plausible earlier day when they completed
+// the transfer, that is noon of that day. Otherwise it is the time at which the ledger committed the completion.
 func (svc *Service) arrivalTime(rec record.Record, talk []referral.Remark, committed time.Time) time.Time {
 	committedDay := domain.DayOf(committed.In(svc.cfg.Zone))
 	firstPossibleDay := domain.DayOf(rec.EarliestEvent().In(svc.cfg.Zone))
@@ -378,7 +384,7 @@ func (svc *Service) arrivalTime(rec record.Record, talk []referral.Remark, commi
 	return committed
 }
 
-// contactIn returns whom to call at a balai: the receiver that its latest handover record names, or "".
+// contactIn returns whom to call at a balai: the staff member who received the person according to its latest handover form, or "".
 func contactIn(talk []referral.Remark, balai domain.BalaiCode) string {
 	contact := ""
 	for _, remark := range talk {

@@ -14,8 +14,8 @@ import (
 // unreadableText is what staff read in place of a message that could not be decrypted.
 const unreadableText = "[cannot be opened: it was sealed to a key that is not here any more]"
 
-// storeMessage adds the summary or message of an event to the correspondence of its handoff. The ledger's copy of this
-// balai's own message is sealed to the other balai, so the caller passes that message from the outbox as ownMessage.
+// storeMessage stores the case summary or staff message that came with a ledger event, so that staff can read it.
+// The ledger's copy of this balai's own message is encrypted for the other balai, so the caller passes its plaintext as ownMessage.
 func (svc *Service) storeMessage(tx domain.Tx, rec record.Record, event pulledEvent, ownMessage record.Message) error {
 	hasPayload := event.summary != nil || event.message != nil || event.isUnreadable
 	if !hasPayload && !ownMessage.Said() {
@@ -28,7 +28,8 @@ func (svc *Service) storeMessage(tx domain.Tx, rec record.Record, event pulledEv
 	if err := families.StoreFamilyNews(tx, rec, &correspondence, event.Act, event.summary, event.message); err != nil {
 		return err
 	}
-	// A message that holds only news of relatives adds no remark, because not every reader of the handoff may know of them.
+	// A message that is only about the person's relatives is not added to the conversation between the two balai, because not every
+	// reader of that conversation may know of the relatives.
 	author := domain.BalaiCode(event.Actor)
 	switch {
 	case ownMessage.Said():
@@ -50,8 +51,8 @@ func (svc *Service) storeMessage(tx domain.Tx, rec record.Record, event pulledEv
 	return record.PutCorrespondence(tx, rec, correspondence)
 }
 
-// receivedRemark returns the other balai's message as staff read it. Where the message contradicts the signed command,
-// the command counts.
+// receivedRemark returns the other balai's message as staff read it.
+// If the message contradicts the signed ledger command that it came with, the command prevails.
 func receivedRemark(event pulledEvent) referral.Remark {
 	message := *event.message
 	message.Act = event.Act.String()
@@ -62,7 +63,7 @@ func receivedRemark(event pulledEvent) referral.Remark {
 	return message.Remark(domain.BalaiCode(event.Actor), event.Time)
 }
 
-// clipSummary cuts the summary of another balai to the limits of this node's own forms, because the sender is not trusted.
+// clipSummary cuts a case summary from another balai to the size limits of this node's own forms, because the sender is not trusted.
 func clipSummary(summary referral.Summary) referral.Summary {
 	texts := []*string{&summary.Reason, &summary.Wanted, &summary.Given, &summary.Health, &summary.Journey, &summary.Contact}
 	for _, text := range texts {
@@ -79,8 +80,8 @@ func clipSummary(summary referral.Summary) referral.Summary {
 	summary.Ragam = summary.Ragam[:min(len(summary.Ragam), domain.MaxCodes)]
 	summary.Household = clipHousehold(summary.Household)
 	if summary.Confidentiality != nil {
-		// A confidentiality group that this release does not know is dropped. Nobody at this balai could have a grant for it,
-		// so nobody could read the offer.
+		// A confidentiality category that this version of the program does not know is dropped.
+		// No user here could be cleared for it, so nobody could read the summary.
 		isUnknown := func(group domain.ConfidentialityGroup) bool {
 			return !slices.Contains(domain.ConfidentialityGroups, group)
 		}
@@ -90,7 +91,7 @@ func clipSummary(summary referral.Summary) referral.Summary {
 	return summary
 }
 
-// clipHousehold limits the number of accompanying family members, and clears the codes that this release does not know.
+// clipHousehold limits the list of family members in another balai's case summary, and clears any unknown sex or age band.
 func clipHousehold(members []referral.AccompanyingMember) []referral.AccompanyingMember {
 	members = slices.Clone(members[:min(len(members), referral.MaxHousehold)])
 	for i, member := range members {

@@ -10,25 +10,25 @@ import (
 	"serasi/replication/ledger"
 )
 
-// This file holds what applying an event needs only after data was lost: this node was restored from a backup,
-// its disk was reverted to an earlier day, or the federation was recovered from an earlier event. A crash needs none of it.
+// This file holds what applying a ledger event needs only after data was lost: this node was restored from a backup, its disk was
+// reverted to an earlier day, or the ledger itself was rebuilt from older data. A crash needs none of it.
 
-// commitsRestoredRow reports whether the event is the step that an outbox row from a backup was waiting to send.
-// The command ids may differ, because the node may have signed the step after the backup was made.
+// commitsRestoredRow reports whether the ledger event is the step, such as "accept", that was still queued in a restored backup.
+// The command ids may differ, because the node may have signed and sent the step after the backup was made.
 func (event pulledEvent) commitsRestoredRow(row outbox.Row) bool {
 	isSameStep := row.LedgerAct() == event.Act && row.Handoff == event.handoffID()
 	return row.State == outbox.Undecided && isSameStep
 }
 
-// wasAppliedBeforeRecovery reports whether this node has applied the event before the federation was recovered.
-// The recovered ledger repeats such an event under a new number, and its effects must not be written twice.
+// wasAppliedBeforeRecovery reports whether this node applied the event before the ledger was rebuilt from older data.
+// The rebuilt ledger repeats such an event under a new number, and its effects must not be written twice.
 func (svc *Service) wasAppliedBeforeRecovery(event pulledEvent) bool {
 	return svc.parted() && svc.past.again[effectPrint(event.Event)]
 }
 
-// recheckSealKey starts the housekeeping after an event that has put a sealing key of this balai in force.
-// The node may lack that key: it was reverted to an earlier day, or it replaced the key of its restore before the renewal
-// was committed. The housekeeping then makes a new key, so that other balai do not seal files that nobody can open.
+// recheckSealKey wakes the maintenance loop after a ledger event has published an encryption key for this balai.
+// After a restore or a reverted disk, this node may lack the private key.
+// The loop then makes a new key, so that other balai do not encrypt files that nobody can decrypt.
 func (svc *Service) recheckSealKey(tx domain.Tx, event pulledEvent) {
 	changesSealKey := event.Act == ledger.Rotate || event.Act == ledger.Renew
 	if changesSealKey && event.Actor == ledger.NodeID(svc.cfg.Balai) {
@@ -36,32 +36,32 @@ func (svc *Service) recheckSealKey(tx domain.Tx, event pulledEvent) {
 	}
 }
 
-// bringsErasedPerson reports whether the event would start the download of a person who has since been erased at this balai.
-// A restored node reads such old events again, and must not undo the erasure. See stopErasedArrival.
+// bringsErasedPerson reports whether the event would start to download the case of a person whose data this balai has since erased.
+// A node that was restored from a backup applies such old events again, and must not undo the erasure. See stopErasedArrival.
 func bringsErasedPerson(rec record.Record, event pulledEvent) bool {
 	startsDownload := event.Act == ledger.Accept || event.Outcome.Stage == ledger.Received
 	return startsDownload && rec.Erased && rec.Case == ""
 }
 
-// noteCaseMismatch handles an event that the local case has refused, because its state contradicts the ledger.
-// The pull goes on, since a retry would be refused too, and alignIfNeeded corrects the case once all events are applied.
+// noteCaseMismatch handles a ledger event that could not be applied because the state of the local case contradicts it.
+// A retry would fail too, so the node goes on to the next event, and alignIfNeeded corrects the case once all are applied.
 func (svc *Service) noteCaseMismatch(rec *record.Record, event pulledEvent, refusal error) {
 	svc.replica.Misaligned.Store(true)
 	if rec.RebuiltFromLedger {
-		// The local case is older than a handoff that was rebuilt from the ledger, so its refusal is expected and is not reported.
+		// This node lost its record of the transfer, so its case is known to be out of date, and the mismatch is not reported.
 		return
 	}
 	rec.Trouble = record.InWords(refusal)
 	svc.cfg.Log.Error("an event could not be carried out here", "event", event.N, "act", event.Act, "handoff", rec.ID, "err", refusal)
 }
 
-// rebuildOwnOffer completes the record of an offer that this balai made and then lost, for example in a restore.
-// If the node still has the case of a transfer, the case is frozen again.
+// rebuildOwnOffer rebuilds from the ledger the record of a transfer or referral that this balai started and then lost, for example in a
+// restore from backup. If the node still has the case of a transfer, the case is locked against edits again.
 func (svc *Service) rebuildOwnOffer(tx domain.Tx, rec record.Record, event pulledEvent) (record.Record, error) {
 	rec.Box = referral.Out
 	rec.RebuiltFromLedger = true
 	if rec.Handle == "" {
-		// The ledger does not name the case of a service referral, so the record stays without one.
+		// The ledger names a case only for a transfer. This is a referral for a service, so its case cannot be found again.
 		return rec, nil
 	}
 	var err error
@@ -76,9 +76,11 @@ func (svc *Service) rebuildOwnOffer(tx domain.Tx, rec record.Record, event pulle
 	return rec, svc.freezeAgain(tx, rec, event.handoff.Stage)
 }
 
-// freezeAgain repeats the freeze of a case whose offer this node has lost. stage is the transfer's current stage in the ledger.
+// freezeAgain locks a case against edits again, after this node has lost the record of its transfer.
+// stage is the transfer's current stage in the ledger.
 func (svc *Service) freezeAgain(tx domain.Tx, rec record.Record, stage ledger.Stage) error {
-	// A closed case refuses to be frozen. A merger may move closed cases, and any other case that has left is reopened first.
+	// Freeze refuses a closed case. So a case that moves because two balai merge is marked as exempt from that rule, and any other case
+	// whose transfer was completed is reopened first.
 	if rec.Merger {
 		if err := caseload.BeginSuccession(tx, rec.Case, rec.ID, svc.records.Now()); err != nil {
 			return err
@@ -94,15 +96,15 @@ func (svc *Service) freezeAgain(tx domain.Tx, rec record.Record, stage ledger.St
 	}
 	_, err = svc.cfg.Cases.Freeze(tx, "", rec.Case, stamp, rec.ID, rec.To)
 	if record.IsRefusal(err) {
-		// The case may have left more than once since the backup. alignIfNeeded corrects it once all events are applied.
+		// The case may have been transferred more than once since the backup. The flag makes Pull correct it once all events are applied.
 		svc.replica.Misaligned.Store(true)
 		return nil
 	}
 	return err
 }
 
-// findCases sets foundCase in the events that identify a local case only by its handle. The search may read
-// every case, so it runs in a read transaction before the events are applied.
+// findCases looks up the local case of each event for which this node has no record that names the case, and sets foundCase.
+// The search may read every case, so it runs in a read transaction before the events are applied.
 func (svc *Service) findCases(tx domain.Tx, events []pulledEvent) error {
 	caseByHandle := map[ledger.ID]domain.CaseID{}
 	for i, event := range events {
@@ -124,8 +126,8 @@ func (svc *Service) findCases(tx domain.Tx, events []pulledEvent) error {
 	return nil
 }
 
-// handleToSearch returns the handle of the event's case if no handoff record leads to that case, and otherwise zero.
-// That is so for a reassignment, and for a transfer from this balai whose record was lost.
+// handleToSearch returns the ledger's id of the event's case if the local case must be searched for, and otherwise zero.
+// A search is needed if the case was reassigned without a transfer, or if this balai sent it and has lost its record of that.
 func (svc *Service) handleToSearch(tx domain.Tx, event pulledEvent) (ledger.ID, error) {
 	if event.Act == ledger.Approve {
 		return ledger.ID{}, nil

@@ -25,61 +25,63 @@ import (
 	"serasi/replication/ledger"
 )
 
-// These are the interfaces through which the service uses other packages. The packages under internal describe the methods.
+// These are the interfaces through which a Service uses other packages. Their methods are documented where each is declared.
 type (
 	// Ledger is the log that all balai replicate. replication.Replica implements it.
 	Ledger = replica.Log
-	// Files stores content that is too large for a database row, such as documents and packets.
+	// Files stores content that is too large for a database row, such as documents and packed case files.
 	Files = packet.Files
-	// A Partial is a packet whose download has begun and can be resumed.
+	// A Partial is a file whose download from another balai has begun and can be resumed.
 	Partial = packet.Partial
-	// Peers downloads packets from the nodes of other balai.
+	// Peers downloads case files from the nodes of other balai.
 	Peers = fetch.Peers
-	// Letters writes the official letters that go with the steps of a handoff. letter.Service implements it.
+	// Letters writes the official letters of a transfer or referral, such as the referral letter. letter.Service implements it.
 	Letters = outbox.Letters
-	// Partners refers cases to organisations that run no node. partner.Register implements it.
+	// Partners refers cases to outside organisations, which do not run this program. partner.Register implements it.
 	Partners = drafts.Partners
 )
 
-// packing turns a local case into a bundle that can travel, and a bundle into a local case.
-// Its methods run inside the transactions of this package.
+// packing exports a local case as a caseload.Bundle for another balai, and imports such a bundle as a local case.
+// Its methods run inside the caller's database transaction.
 type packing interface {
-	// Export returns the file of a case as it would travel now.
+	// Export returns the current file of a case, in the form in which it is sent to another balai.
 	Export(tx domain.Tx, r disclosure.DisclosurePermit) (caseload.Bundle, error)
-	// SizeOf returns how large the file of a case is, so that an offer that is too large is refused before it is packed.
+	// SizeOf returns how large the file of a case is, so that a case that is too large to transfer is refused before it is exported.
 	SizeOf(tx domain.Tx, id domain.CaseID) (caseload.FileSize, error)
-	// MarkOf returns the current version stamp of a case. Freeze compares stamps to notice an edit since the export.
+	// MarkOf returns the current version of a case. Freeze compares versions to notice an edit since the case was exported.
 	MarkOf(tx domain.Tx, id domain.CaseID) (caseload.VersionStamp, error)
-	// Place returns the local id of the case that has a handle. It knows only cases that were offered or have arrived.
+	// Place returns the local id of a case, given the id by which all balai know it (its handle).
+	// It finds only cases that this balai has offered to another or got from another.
 	Place(tx domain.Tx, handle string) (domain.CaseID, bool, error)
-	// Adopt stores a bundle as an arriving case. A second call with the same bundle adds nothing.
+	// Adopt stores a case file from another balai as a local case whose transfer is still under way. A repeated call adds nothing.
 	Adopt(tx domain.Tx, b caseload.Bundle, a caseload.Arrival) (domain.Case, error)
-	// Attach adds the entries that another balai wrote during a transfer. A second call with the same entries adds nothing.
+	// Attach adds to a case the entries that another balai wrote while the case was being transferred. A repeated call adds nothing.
 	Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a caseload.Addenda, blobs map[domain.DocumentID]string) error
 }
 
-// moves changes the state of a local case to match the ledger. Its methods run inside the transactions of this package.
-// Each is idempotent: a second call for the same handoff changes nothing.
+// moves changes the state of a local case to match what the ledger says about its transfer.
+// Its methods run inside the caller's database transaction. Each is idempotent: a second call for the same transfer changes nothing.
 type moves interface {
-	// Freeze puts a case on offer, which blocks edits. The error is Conflict if the case has changed since mark was taken.
+	// Freeze locks a case against edits while it is being transferred. The error is Conflict if the case is no longer at version mark.
 	Freeze(
 		tx domain.Tx, by domain.UserID, id domain.CaseID, mark caseload.VersionStamp, h domain.HandoffID, to domain.BalaiCode,
 	) (domain.Case, error)
-	// Thaw makes a frozen case editable again, after its transfer has ended without a handover.
+	// Thaw makes a locked case editable again, after its transfer has ended without the other balai taking it over.
 	Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
-	// Revive lets a transfer that had ended at this node freeze its case again.
+	// Revive lets a transfer that had ended lock its case again. That is needed if a ledger rebuilt from older data lacks the end.
 	Revive(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error
-	// Unclose reopens a case that is closed at this node although another balai has received it.
+	// Unclose reopens a case that staff closed at this node although it belongs to another balai, because only an open
+	// case can be marked as transferred.
 	Unclose(tx domain.Tx, id domain.CaseID) error
-	// HandOver turns a case that another balai has received into a read-only stub.
+	// HandOver makes the local copy of a case read-only, after another balai has become responsible for it.
 	HandOver(tx domain.Tx, s caseload.Stub) (domain.Case, error)
-	// TakeOver makes an arriving case editable at this balai. at is when the person arrived, and zero means now.
+	// TakeOver makes a case editable at the balai to which it was transferred. at is when the person arrived, and zero means now.
 	TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64, at time.Time) (domain.Case, error)
-	// TakeBack makes a handed-over case editable again, after the federation officers have reassigned it to this balai.
+	// TakeBack makes the read-only copy of a case editable again, after the ledger has reassigned the case to this balai.
 	TakeBack(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64) (domain.Case, error)
-	// Release ends the arrival of a case whose transfer has ended without a handover.
+	// Release makes the receiving balai's copy of a case read-only, after the transfer was cancelled or has timed out.
 	Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
-	// SawEpoch stores the custody epoch of a case, which grows whenever another balai becomes responsible.
+	// SawEpoch stores the epoch of a case, a counter that the ledger raises whenever another balai becomes responsible for the case.
 	// It ignores an epoch that is lower than the stored one.
 	SawEpoch(tx domain.Tx, id domain.CaseID, epoch uint64) error
 }
@@ -88,21 +90,21 @@ type moves interface {
 type Cases interface {
 	packing
 	moves
-	// LostDocuments returns the service for documents whose content is missing, or has yet to follow their case.
+	// LostDocuments returns the service that tracks documents whose content is missing from disk, or is yet to be downloaded.
 	LostDocuments() lostdocs.Service
-	// Link ties a handoff to a case, so that the timeline of the case shows it.
+	// Link adds a transfer or referral to the timeline of a case.
 	Link(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error
-	// Entrust makes a worker the lead of a case that is open or arriving at this balai.
+	// Entrust makes a staff member the lead worker of a case that is open at this balai, or is being transferred to it.
 	Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worker domain.UserID) error
-	// AnswerIn returns how long the destination has to answer an offer of this urgency, if the offer names no term.
+	// AnswerIn returns how long the staff of another balai get by default to accept or decline a case of this urgency.
 	AnswerIn(tx domain.Tx, u domain.Urgency) (time.Duration, error)
-	// Hide makes a case so confidential that a reader needs the grants of all confidentiality groups.
+	// Hide gives a case the strictest confidentiality: only users who are cleared for every category of confidential case may read it.
 	Hide(tx domain.Tx, id domain.CaseID) error
-	// TakeSigns adds the signs of danger that the source reported after it had packed the case file.
+	// TakeSigns adds to a case the warnings of danger to the person that the sending balai reported after it had exported the case.
 	TakeSigns(tx domain.Tx, id domain.CaseID, signs []danger.Sign) error
-	// AskLeadToCall gives the lead of a case the task to phone a balai whose node did not get a message.
+	// AskLeadToCall gives the lead worker of a case the task to phone a balai whose node did not get a message.
 	AskLeadToCall(tx domain.Tx, id domain.CaseID, balai domain.BalaiCode) error
-	// TakeBackToldDeath removes a mistaken report of a death from the copy that an ended transfer has left at this balai.
+	// TakeBackToldDeath removes another balai's mistaken report of the person's death from this balai's copy of their case.
 	TakeBackToldDeath(tx domain.Tx, id domain.CaseID, from domain.BalaiCode) error
 }
 
@@ -112,7 +114,7 @@ type Config struct {
 	Timing
 	TestHooks
 
-	// Federation is the id of the federation. Every sealed message is bound to it.
+	// Federation is the id of the network of balai that share the ledger. An encrypted message decrypts only under the same id.
 	Federation ledger.Hash
 	// Incarnation is this node's Raft id. If it is zero, the node that the ledger lists for this balai counts as this node.
 	Incarnation ledger.RaftID
@@ -121,26 +123,27 @@ type Config struct {
 	Cases  Cases
 	Files  Files
 	Peers  Peers
-	// Courier delivers the messages that go directly to another balai and not through the ledger, such as notes.
+	// Courier delivers the messages that go directly to another balai and not through the ledger, such as news of a person's journey.
 	Courier *peerqueue.Courier
-	// Jobs runs the housekeeping. If it is nil, the service uses a scheduler that stores nothing.
+	// Jobs runs the periodic maintenance (Service.KeepHouse). If it is nil, the service uses a scheduler that stores nothing.
 	Jobs *schedule.Scheduler
 
-	// Sign fills in the version, federation, actor and key of a command, and signs it.
+	// Sign signs a ledger command in this balai's name. It first fills in the command's version, federation, actor and key fields.
 	Sign func(ledger.Command) (ledger.Signed, error)
-	// NewTimedID returns a new id for a handoff or a command. The id begins with the current time.
+	// NewTimedID returns a new id for a transfer, a referral or a ledger command. The id begins with the current time.
 	NewTimedID func() ledger.ID
-	// TrailHead returns the number of entries in the audit trail, and the hash of the last one in hex.
+	// TrailHead returns the number of entries in this node's hash-chained audit log, and the hash of the last one in hex.
 	TrailHead func(tx domain.Tx) (count uint64, hash string, err error)
 
-	// HoldsNoCases reports whether a member only relays and votes, and so takes no offers. If it is nil, all members take offers.
+	// HoldsNoCases reports whether a node only relays connections and votes in Raft, so that no case may be sent to it.
+	// If it is nil, every node takes cases.
 	HoldsNoCases func(domain.BalaiCode) bool
-	// Releases says which members get nothing of a case, because their release is too old or unknown.
-	// If it is nil, all members are supported.
+	// Releases says which balai must get no case data, because their version of this program is too old or unknown.
+	// If it is nil, no balai is excluded.
 	Releases peer.SupportFunc
-	// Preconnect starts to dial a member, so that a later download begins sooner. It must not block, and may be nil.
+	// Preconnect starts to dial another balai, so that a later download begins sooner. It must not block, and may be nil.
 	Preconnect func(domain.BalaiCode)
-	// Relayed reports whether calls to a member go through a relay. If it is nil, none do.
+	// Relayed reports whether connections to a balai go through a third node. If it is nil, all connections count as direct.
 	Relayed func(domain.BalaiCode) bool
 	// Outage says why a balai cannot be reached now. It must not block, and may be nil.
 	Outage func(domain.BalaiCode) referral.Outage
@@ -149,39 +152,43 @@ type Config struct {
 	// DutyPhone returns the duty phone number of a balai, or "". It must not block, and may be nil.
 	DutyPhone func(domain.BalaiCode) string
 
-	// EndStay frees the bed of a person who has left the destination of an open transfer. If it is nil, there are no beds.
+	// EndStay frees the bed of a person who has left the receiving balai before their transfer was completed. It may be nil.
 	EndStay func(domain.Tx, domain.CaseID) error
-	// MedicineAccess says what a user may see and do of a person's medicines. If it is nil, nobody gives doses.
+	// MedicineAccess says whether a user may see a person's medicines and record doses. If it is nil, no user may.
 	MedicineAccess func(*domain.GuardedTx, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
-	// Letters returns the letter service, which is created after this one. If it is nil, no letters are written.
+	// Letters returns the service that writes official letters. It is a function because that service is created after this one.
+	// If it is nil, no letters are written.
 	Letters func() Letters
-	// Partners returns the partner service, which is created after this one. If it is nil, no referral to a partner can be signed.
+	// Partners returns the service for referrals to outside organisations.
+	// It is a function because that service is created after this one. If it is nil, no such referral can be signed.
 	Partners func() Partners
 	// Notify writes a notice to users of this balai, inside the caller's transaction. If it is nil, nobody is notified.
 	Notify func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
 
-	// TraceStep starts a trace span for one phase of a handoff, and returns the function that ends the span.
-	// The first span of a handoff is named "offer". Neither function may block. If it is nil, nothing is traced.
+	// TraceStep starts a tracing span for one phase of a transfer or referral, and returns the function that ends the span.
+	// The first span is named "offer". Neither function may block. If it is nil, nothing is traced.
 	TraceStep func(handoff domain.HandoffID, name string) (end func(error))
 }
 
 // Timing holds the intervals and timeouts of a Service. A zero field gets its default.
 type Timing struct {
-	// Poll is how often a loop with unfinished work looks again if nothing wakes it. The default is 1 second.
+	// Poll is how often a background loop with unfinished work checks again if nothing wakes it. The default is 1 second.
 	Poll time.Duration
-	// Backoff is the pause after the first failed try of a command or download. The default is 500 milliseconds.
+	// Backoff is the pause after the first failed try of a ledger command or a download. The default is 500 milliseconds.
 	Backoff time.Duration
-	// MaxBackoff is the longest pause between two tries of a command or download. The default is 15 minutes.
+	// MaxBackoff is the longest pause between two tries of a ledger command or a download. The default is 15 minutes.
 	MaxBackoff time.Duration
-	// AnswerWithin is how long the outbox waits for the ledger to answer one command. The default is 20 seconds.
+	// AnswerWithin is the network timeout of one try to submit a command to the ledger. The default is 20 seconds, and a large command
+	// gets more. It is unrelated to Cases.AnswerIn, the time that another balai's staff have to accept or decline a case.
 	AnswerWithin time.Duration
-	// RotateEvery is the age at which this node replaces its sealing key. The default is 7 days.
+	// RotateEvery is the age at which this node replaces the key with which other balai encrypt data for it. The default is 7 days.
 	RotateEvery time.Duration
-	// AnchorEvery is how often the latest hash of the audit trail is written to the ledger. The default is 24 hours.
+	// AnchorEvery is how often the latest hash of this node's audit log is written to the ledger, so that a later change of the log can
+	// be detected. The default is 24 hours.
 	AnchorEvery time.Duration
-	// KeepSealed is how long the source keeps a packet after the handover. The default is 90 days.
+	// KeepSealed is how long the sending balai keeps the exported case file after a completed transfer. The default is 90 days.
 	KeepSealed time.Duration
-	// KeepHouse is how often the service looks for housekeeping that is due. The default is 10 minutes.
+	// KeepHouse is how often the service checks whether maintenance, such as a key rotation, is due. The default is 10 minutes.
 	KeepHouse time.Duration
 }
 

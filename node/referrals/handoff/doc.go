@@ -1,21 +1,21 @@
 // Package handoff moves cases between this balai and others. Offers and answers go
-// to the ledger through an outbox, the node pulls the ledger's events and applies
-// them, and case files travel from node to node as sealed packets.
+// to the ledger through an outbox, the node reads the ledger's events and applies
+// them, and case files go directly from node to node, encrypted.
 //
 // Staff call Offer, Act, Read, List, Get and Outbox of a [Service], and other nodes call
-// OpenPacket. Run drives the loops that send, pull and fetch. The Service itself makes offers,
-// applies the ledger's events and recovers from a restore. Every other subject is a package under
-// internal, and parts.go connects them. They share the rows of package record.
+// OpenPacket. Run drives the loops that send commands, apply events and download files.
+// The Service itself makes offers, applies the ledger's events and recovers from a restore. Everything else
+// is a package under internal, and parts.go connects them. They share the rows of package record.
 //
 // # Terms
 //
 //   - A handoff is a transfer, which moves the responsibility for a case, or a service referral, which does not.
-//   - The source is the balai that offers, and the destination is the balai that answers.
+//   - An offer is the first command of a handoff. The source (sending balai) makes it, and the destination (receiving balai) answers.
 //   - The ledger is the log that all balai replicate with Raft. It alone decides which balai is responsible for a case.
-//   - A step (ledger.Act) is one move of a handoff, such as accept or depart. A node signs it as a command.
+//   - A step (ledger.Act) is one action in a handoff, such as accept or depart. A node signs it as a command.
 //     When the ledger commits the command, it becomes a numbered event.
-//   - A frozen case accepts no edits, only added entries (addenda). To thaw it makes it editable again.
-//   - A packet is a case file in the form in which it travels. To seal is to encrypt to the other balai's public key.
+//   - A frozen (locked) case accepts no edits, only added entries (addenda). To thaw it makes it editable again.
+//   - A packet is a case file that was exported for another balai. To seal is to encrypt to the other balai's public key.
 //   - A handle is the random id by which all balai know one case. Each node also has a local id for it.
 //   - A receipt is a command that the node sends by itself to report a message as delivered or read. It moves no case.
 //     The step "receive" is something else: it is the handover.
@@ -24,9 +24,9 @@
 //
 //  1. Source, offer.go. The page (refer in node/web/referrals/handoffui) calls [Service.Offer]. If
 //     the user may not sign, package drafts keeps the offer until the head calls SignPrepared.
-//     packOffer packs the file. queueOffer freezes the case, and writes the handoff and an
+//     packOffer packs the file. queueOffer locks the case, and writes the handoff and an
 //     outbox row. The request ends here, without having used the network.
-//  2. Source, send.go in package outbox. Run wakes up and calls try. sealAndSign seals a summary to
+//  2. Source, send.go in package outbox. Run wakes up and calls try. sealAndSign encrypts a summary with
 //     the destination's key and signs the command, and propose sends it to the ledger.
 //  3. Both ends, pull.go and apply.go. Pull reads the new event and calls applyEvent.
 //     At the source, closeAnsweredRows closes the outbox row. At the destination,
@@ -44,13 +44,14 @@
 //     the case file has arrived. Responsibility moves at the moment when the ledger commits the command.
 //     Care does not wait for that: record.BeginCare follows the signature, or a note of the arrival.
 //  7. Both ends, apply.go. takeOverCase makes the case editable at the destination.
-//     handOverCase leaves a read-only stub at the source, whose page shows the handover.
+//     handOverCase leaves a read-only copy at the source, whose page shows the handover.
 //
-// Until the handover, notes record where the person is, and can be taken back. See journey.go in package record.
+// Until a transfer is completed, the two balai tell each other where the person is in direct messages (notes), which staff
+// can retract. See journey.go in package record.
 //
-// If a transfer ends in any other way, thawCase makes the case editable at the source again. That moves nobody: if the
-// person has arrived, the destination goes on caring for them. See lapse.go, and package journey for the rule.
-// A service referral uses the same outbox and pull, but freezes no case and sends no file.
+// If a transfer is declined, withdrawn, cancelled or times out, thawCase makes the case editable at the source again.
+// If the person has already arrived, the destination goes on caring for them. See lapse.go, and package journey for the rule.
+// A service referral uses the same outbox and events, but locks no case and sends no file.
 //
 // # When the source crashes
 //
@@ -58,28 +59,29 @@
 // After a restart, Run starts the same loops, and they continue from the stored rows.
 //
 //   - Before the transaction of the offer commits, the case is not frozen and no offer exists.
-//     A packet that was already written belongs to no row, and is swept later.
+//     A packet that was already written belongs to no row, so Housekeeper.sweep in node/server/housekeeping deletes it
+//     once it is a day old.
 //   - That transaction writes the freeze, the handoff, the outbox row and the audit entry together.
-//     So a frozen case always has a command on its way, and the outbox finds its row after a restart.
+//     So a frozen case always has a queued command, and the outbox finds its row after a restart.
 //   - The outbox stores the signed bytes before it first sends them. If the row has no bytes, nothing was
 //     sent, and the outbox signs it now. If it has bytes, the outbox sends the same bytes again.
 //   - The ledger remembers the id of each command that it has committed, and answers a repetition with the
 //     first result. So the offer takes effect once, however often it is sent.
-//   - The ledger's consent does not close the outbox row. Pull closes it, in the transaction that applies the event and
-//     advances the cursor. So a consent that was lost in a crash is not needed, and no event is applied twice.
+//   - The ledger's answer does not close the outbox row. Pull closes it, in the transaction that applies the event and
+//     advances the cursor. So an answer that was lost in a crash is not needed, and no event is applied twice.
 //   - If the ledger refuses the offer for good, one transaction closes the row and thaws the case.
 //     After a crash before that transaction, the same bytes are refused again.
 //
-// The node pulls and the ledger never pushes, because a push would miss the events that arrive inside a snapshot.
+// The node reads events from its copy of the ledger, because a callback would miss those that arrive inside a Raft snapshot.
 // A node that comes back from a backup has lost rows, which is a harder case. See restore.go and applyrestored.go.
 //
-// # What may leave
+// # What may be sent to another balai
 //
-// Each step that sends something of a person asks package disclosure at the moment of sending. Package protective
-// ends a handoff when the person withdraws consent, and tells the earlier balai when a case becomes confidential.
+// Each step that sends personal data checks the person's consent (package disclosure) at the moment of sending. Package protective
+// ends a handoff when the person withdraws consent, and tells the balai that had the case earlier when a case becomes confidential.
 //
-// Nothing of a case goes to a member that runs release 0.9 or earlier, or whose release is unknown. Config.Releases
-// decides that. The outbox asks it for the message of a step, OpenPacket for files, and the courier for notes.
+// No case data goes to a balai that runs version 0.9 or earlier, or whose version is unknown. Config.Releases
+// decides that. The outbox asks it for the message of a step, OpenPacket for files, and Config.Courier for direct messages.
 //
 // The package does not know how rows are stored, what a case says, how the ledger is
 // replicated, or who may do what. It uses the interfaces of [Config] for those.

@@ -24,26 +24,26 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Offer offers the cases to another balai, each under a handoff of its own, and returns the handoffs as
-// they wait in the outbox. It uses no network, so it also works offline.
+// Offer asks another balai to take over the cases (a transfer) or to provide a service for them (a referral).
+// It queues one ledger command for each case, and returns the new handoffs. It uses no network, so it also works offline.
 //
-// The cases of a transfer are frozen until the ledger says how the transfer has ended. Nothing
-// happens unless all of this holds:
+// The cases of a transfer are locked against edits until the transfer ends. Ordinarily the ledger decides the end, but an offer that is
+// withdrawn before it was signed and sent unlocks its case at once. Nothing happens unless all of this holds:
 //
 //   - terms is well formed, and its text fits into the payload of a command (else Invalid)
-//   - this node's copy of the ledger has not diverged, and has caught up after a restore (else Unavailable)
-//   - the destination, or its successor, is a member (else Invalid)
-//   - the destination is not known to run release 0.9 or earlier (else Conflict)
+//   - this node's copy of the ledger matches the events applied so far, and has caught up after a restore (else Unavailable)
+//   - the other balai, or the one into which it has merged, is a member of the federation (else Invalid)
+//   - the other balai is not known to run version 0.9 or earlier (else Conflict)
 //   - each case is at this node, and is not confidential to the user (else NotFound)
-//   - the user may offer each case, and none is restricted (else Forbidden)
-//   - each case has a consent for this destination, or another legal basis (else Invalid)
-//   - each case is open, and did not change while it was being packed (else Conflict or Frozen)
+//   - the user may offer each case, and no person has restricted the use of their data (else Forbidden)
+//   - each case has the person's consent for that balai, or another legal basis (else Invalid)
+//   - each case is open, and did not change while it was being exported (else Conflict or Frozen)
 func (svc *Service) Offer(ctx context.Context, by domain.Actor, terms referral.NewOffer) ([]referral.Handoff, error) {
 	return svc.offer(ctx, by, terms, func(*domain.GuardedTx, []referral.Handoff) error { return nil })
 }
 
-// offer implements Offer. It calls alsoWrite inside the transaction of the offer, so that SignPrepared can
-// mark a draft as sent in the same commit.
+// offer implements Offer. It calls alsoWrite inside the transaction that stores the offers, so that a caller that sends a saved draft can
+// mark the draft as sent in the same commit.
 func (svc *Service) offer(
 	ctx context.Context, by domain.Actor, terms referral.NewOffer, alsoWrite func(*domain.GuardedTx, []referral.Handoff) error,
 ) ([]referral.Handoff, error) {
@@ -52,7 +52,7 @@ func (svc *Service) offer(
 		return nil, err
 	}
 
-	// Packing a case is slow, so it happens before the write transaction, where it would block all other writers.
+	// Exporting a case to disk is slow, so it happens before the write transaction, where it would block all other writers.
 	offers, err := svc.packOffers(ctx, by, terms)
 	if err != nil {
 		return nil, err
@@ -63,8 +63,8 @@ func (svc *Service) offer(
 	for _, offer := range offers {
 		endSpans = append(endSpans, svc.cfg.TraceStep(offer.rec.ID, ledger.Offer.String()))
 	}
-	// One transaction freezes the cases and queues their commands. After a crash, either both have happened or neither,
-	// so no case stays frozen without an offer on its way to the ledger.
+	// One transaction locks the cases and queues their ledger commands, so a crash cannot leave a locked case without its command.
+	// A queued command may still wait indefinitely, for example while the node is offline or the other balai must upgrade.
 	err = svc.cfg.WriteVia(ctx, by, domain.Offer, string(terms.Kind), func(tx *domain.GuardedTx) error {
 		return svc.writeOffers(tx, by, terms, offers, alsoWrite)
 	})
@@ -79,23 +79,23 @@ func (svc *Service) offer(
 	return svc.queuedHandoffs(offers), nil
 }
 
-// A packedOffer is the offer of one case that has been packed, but is not yet stored in any row.
+// A packedOffer is one case that has been exported for another balai, while nothing about that is in the database yet.
 type packedOffer struct {
 	rec     record.Record
 	summary referral.Summary
-	// stamp is the version of the case that was packed. The freeze fails if the case has changed since.
+	// stamp is the version of the case that was exported. The transfer is refused if the case has changed since.
 	stamp caseload.VersionStamp
-	// answerDue is the deadline for the destination's answer, as the referral letter states it.
+	// answerDue is the deadline for the other balai to accept or decline, as the official referral letter states it.
 	answerDue time.Time
-	// danger holds the person's signs of danger, and is nil if there are none.
+	// danger holds the warnings that the person is at risk, and is nil if there are none.
 	danger *referral.DangerNews
-	// changes records which entries are in the packet, so that only newer ones are sent after it.
+	// changes records which entries of the case were exported, so that only newer ones are sent afterwards.
 	changes record.ChangeState
 }
 
-// packOffers packs all cases of an offer. If one of them fails, it removes the packets of the others.
+// packOffers exports all cases that are offered together. If one of them fails, it deletes the files written for the others.
 func (svc *Service) packOffers(ctx context.Context, by domain.Actor, terms referral.NewOffer) ([]packedOffer, error) {
-	// Cases that are offered together share a group id, so that the destination can answer them together.
+	// Cases that are offered together share a group id, so that the other balai can accept or decline them together.
 	group := ""
 	if len(terms.Cases) > 1 {
 		group = svc.cfg.NewID()
@@ -113,7 +113,7 @@ func (svc *Service) packOffers(ctx context.Context, by domain.Actor, terms refer
 	return offers, nil
 }
 
-// packOffer exports and packs one case. It freezes nothing, and no row refers to the packet yet.
+// packOffer exports one case for another balai. It neither locks the case nor stores the offer, which queueOffer does later.
 func (svc *Service) packOffer(ctx context.Context, by domain.Actor, terms referral.NewOffer, id domain.CaseID) (packedOffer, error) {
 	var offer packedOffer
 	var bundle caseload.Bundle
@@ -127,7 +127,7 @@ func (svc *Service) packOffer(ctx context.Context, by domain.Actor, terms referr
 	return svc.summarizeAndPack(ctx, offer, terms, bundle)
 }
 
-// exportForOffer checks that a case may go to the destination, and returns its file. It notes in offer what was exported.
+// exportForOffer checks that a case may be sent to the other balai, and returns its file. It notes in offer what was exported.
 func (svc *Service) exportForOffer(
 	tx *domain.GuardedTx, offer *packedOffer, terms referral.NewOffer, id domain.CaseID,
 ) (caseload.Bundle, error) {
@@ -135,7 +135,7 @@ func (svc *Service) exportForOffer(
 	if err != nil {
 		return caseload.Bundle{}, err
 	}
-	// Opening the case has named its person in the audit entry, but the entries of handoffs name only the case.
+	// tx.Case has put the person into the audit log entry (tx.Line), but entries about transfers and referrals name only the case.
 	tx.Line.Person = ""
 	if err := svc.obstacles.CheckCaseState(localCase, terms.Kind); err != nil {
 		return caseload.Bundle{}, err
@@ -154,14 +154,14 @@ func (svc *Service) exportForOffer(
 			return caseload.Bundle{}, err
 		}
 	}
-	// The stamp must describe the stored case, so it is taken before the signs of danger are added to the bundle.
+	// The version must be that of the stored case, so it is taken before withDangerSigns adds to the exported copy.
 	offer.stamp = bundle.Mark()
 	bundle, offer.danger, err = withDangerSigns(tx, bundle)
 	return bundle, err
 }
 
-// withDangerSigns adds to a bundle what the destination must know to protect the person.
-// It also returns the signs of danger, or nil if there are none.
+// withDangerSigns adds to an exported case what the receiving balai must know to protect the person.
+// It also returns the warnings that the person is at risk, or nil if there are none.
 func withDangerSigns(tx domain.Tx, bundle caseload.Bundle) (caseload.Bundle, *referral.DangerNews, error) {
 	bundle, signs, err := bundle.WithProtection(tx)
 	if err != nil {
@@ -173,7 +173,8 @@ func withDangerSigns(tx domain.Tx, bundle caseload.Bundle) (caseload.Bundle, *re
 	return bundle, &referral.DangerNews{Signs: signs}, nil
 }
 
-// summarizeAndPack completes an offer with its summary and its record. For a transfer, it also writes the packet to disk.
+// summarizeAndPack adds to an offer the summary that the other balai reads first, and the record that this node will store.
+// For a transfer, it also writes the exported case file to disk.
 func (svc *Service) summarizeAndPack(
 	ctx context.Context, offer packedOffer, terms referral.NewOffer, bundle caseload.Bundle,
 ) (packedOffer, error) {
@@ -206,7 +207,7 @@ func (svc *Service) summarizeAndPack(
 		Basis:  terms.Ground(id).Basis,
 	}
 	if terms.Kind == referral.Referral {
-		// A service referral sends only the summary, so there is no file to pack.
+		// A referral for a service leaves the case at this balai and sends only the summary, so no case file is written.
 		return offer, nil
 	}
 	offer.rec.Handle = bundle.Case.Handle
@@ -214,7 +215,7 @@ func (svc *Service) summarizeAndPack(
 	return offer, err
 }
 
-// summaryOf returns what the destination may read of a case before it accepts the offer.
+// summaryOf returns what the other balai may read of a case before it has agreed to take the case.
 func summaryOf(bundle caseload.Bundle, terms referral.NewOffer, now time.Time) referral.Summary {
 	summary := bundle.Summary(now)
 	summary.Reason = terms.Reason
@@ -228,8 +229,8 @@ func summaryOf(bundle caseload.Bundle, terms referral.NewOffer, now time.Time) r
 	return summary
 }
 
-// writePacket stores the case file of a transfer as a packet. The packet only lists the documents,
-// whose contents the destination later fetches one by one.
+// writePacket writes the exported case file of a transfer to disk.
+// The file only lists the attached documents, whose contents the receiving balai later downloads one by one.
 func (svc *Service) writePacket(ctx context.Context, offer *packedOffer, bundle caseload.Bundle) error {
 	packed, err := svc.packets.Pack(ctx, offer.rec.Case, packet.Writer(packet.CaseLine, packet.Travelling(bundle)))
 	if err != nil {
@@ -240,13 +241,13 @@ func (svc *Service) writePacket(ctx context.Context, offer *packedOffer, bundle 
 	offer.rec.Content = packed.Digest
 	offer.rec.Packet = record.PacketSealed
 	offer.rec.Docs = packet.IdsOf(bundle.Documents)
-	// The summary has counted only the bytes of the documents so far, so the size of the packet is added.
+	// The size that the other balai is shown has counted only the attached documents so far, so the case file itself is added.
 	offer.summary.Bytes += packed.Size
 	return nil
 }
 
-// discardPackets removes the packets of offers that were not stored. A packet that cannot be removed now
-// belongs to no row, so a later sweep removes it.
+// discardPackets deletes the exported case files of offers that failed. If that fails too, no database row refers to the file, so
+// Housekeeper.sweep in node/server/housekeeping deletes it once it is a day old.
 func (svc *Service) discardPackets(offers []packedOffer) {
 	for _, offer := range offers {
 		if offer.rec.Packed == nil {
@@ -258,7 +259,8 @@ func (svc *Service) discardPackets(offers []packedOffer) {
 	}
 }
 
-// writeOffers is the write transaction of Offer. It queues every offer, and writes their audit entries and letters.
+// writeOffers is the write transaction of Offer.
+// For each case, it queues the ledger command, and writes an audit log entry and the official referral letter.
 func (svc *Service) writeOffers(
 	tx *domain.GuardedTx, by domain.Actor, terms referral.NewOffer, offers []packedOffer,
 	alsoWrite func(*domain.GuardedTx, []referral.Handoff) error,
@@ -284,7 +286,8 @@ func (svc *Service) writeOffers(
 		if err := svc.beginAuditEntry(tx, offers[i].rec); err != nil {
 			return err
 		}
-		// The ledger sets the real deadline when it commits the offer, but the letter is written now and needs one.
+		// The ledger sets the real deadline for the other balai's answer when it commits the offer, but the official letter is
+		// written now and must state one.
 		handoff.Deadline = offers[i].answerDue
 		if err := svc.steps.WriteLetter(tx, by, handoff, ledger.Offer.String(), referral.StepInput{}); err != nil {
 			return err
@@ -293,14 +296,14 @@ func (svc *Service) writeOffers(
 	return care.CountInMonth(tx, svc.cfg.Today(), len(handoffs), terms.Bidang.ReferredFigure())
 }
 
-// queueOffer writes the offer of one case: it freezes the case of a transfer, and stores the handoff,
-// its summary and the outbox row. The outbox signs and sends the command after the transaction has committed.
+// queueOffer stores the offer of one case to another balai, and queues its ledger command.
+// For a transfer, it also locks the case against edits. The outbox signs and sends the command after the transaction has committed.
 func (svc *Service) queueOffer(tx domain.Tx, by domain.Actor, terms referral.NewOffer, offer *packedOffer) error {
 	rec := &offer.rec
 	if err := restorestate.MaySend(tx, rec.Case); err != nil {
 		return err
 	}
-	// Check the consent again. The person may have withdrawn it while the file was being packed.
+	// Check the person's consent again. They may have withdrawn it while their case file was being exported.
 	if _, err := svc.disclosure.MayLeave(tx, *rec); err != nil {
 		return err
 	}
@@ -330,7 +333,7 @@ func (svc *Service) queueOffer(tx domain.Tx, by domain.Actor, terms referral.New
 	if err := record.Put(tx, *rec); err != nil {
 		return err
 	}
-	// The terms of a group offer describe several people. Each handoff keeps only the part about its own person.
+	// When several cases are offered together, terms describes several people. Each case stores only what is about its own person.
 	ownTerms := terms.Alone(rec.Case)
 	correspondence := record.Correspondence{
 		Told:    referral.Told{Summary: &offer.summary, Danger: offer.danger},
@@ -349,7 +352,7 @@ func (svc *Service) queueOffer(tx domain.Tx, by domain.Actor, terms referral.New
 	})
 }
 
-// addHousehold adds to the summary of a transfer the family members who move with the person.
+// addHousehold adds to the summary of a transfer the family members who accompany the person to the other balai.
 func (svc *Service) addHousehold(tx domain.Tx, offer *packedOffer) error {
 	localCase, err := domain.CaseOf(tx, offer.rec.Case)
 	if err != nil {
@@ -365,7 +368,7 @@ func (svc *Service) addHousehold(tx domain.Tx, offer *packedOffer) error {
 	return envelope.CheckPayloadSize(offer.summary.InWords())
 }
 
-// offerBody returns the part of an offer that the ledger stores unencrypted. Every member can read it, so it names no person.
+// offerBody returns the fields of an offer that the ledger stores unencrypted. Every balai can read them, so they name no person.
 func offerBody(rec record.Record, terms referral.NewOffer, answerIn time.Duration) (*ledger.OfferBody, error) {
 	body := &ledger.OfferBody{
 		Kind:        record.KindOf(terms.Kind),
@@ -388,8 +391,8 @@ func offerBody(rec record.Record, terms referral.NewOffer, answerIn time.Duratio
 	return body, nil
 }
 
-// freeze blocks edits of the case that was packed, and names the case in the body of the offer.
-// It fails if somebody has edited the case since it was packed.
+// freeze locks a case against edits for its transfer, and writes the case's id and size class into the ledger command's body.
+// It fails if somebody has edited the case since it was exported.
 func (svc *Service) freeze(tx domain.Tx, by domain.Actor, offer *packedOffer, body *ledger.OfferBody) error {
 	rec := &offer.rec
 	frozen, err := svc.cfg.Cases.Freeze(tx, by.User, rec.Case, offer.stamp, rec.ID, rec.To)
@@ -403,8 +406,8 @@ func (svc *Service) freeze(tx domain.Tx, by domain.Actor, offer *packedOffer, bo
 	}
 	body.Case = handle
 	body.SizeBucket = packet.BucketOf(offer.summary.Bytes)
-	// The offer names the latest custody record of the case that this node knows. The ledger refuses the offer if that
-	// record has changed, so only one of two competing offers of a case takes effect.
+	// The command names the ledger's latest record of who is responsible for the case, as this node knows it.
+	// The ledger refuses the command if that record has changed, so only one of two competing transfers of a case takes effect.
 	return svc.cfg.Ledger.View(func(view ledger.View) error {
 		custody, _ := view.Custody(handle)
 		body.CaseHead = custody.Head
@@ -412,7 +415,7 @@ func (svc *Service) freeze(tx domain.Tx, by domain.Actor, offer *packedOffer, bo
 	})
 }
 
-// beginAuditEntry gives one offer an audit entry of its own. It first writes the entry of the previous offer in the transaction.
+// beginAuditEntry starts a separate audit log entry for one offered case. It first writes out the transaction's previous entry.
 func (svc *Service) beginAuditEntry(tx *domain.GuardedTx, rec record.Record) error {
 	if err := svc.permissions.EndLine(tx); err != nil {
 		return err
@@ -426,7 +429,7 @@ func (svc *Service) beginAuditEntry(tx *domain.GuardedTx, rec record.Record) err
 	return nil
 }
 
-// queuedHandoffs returns the handoffs of new offers as the user sees them while they wait in the outbox.
+// queuedHandoffs returns new transfers or referrals as the user sees them while their commands wait to be sent to the ledger.
 func (svc *Service) queuedHandoffs(offers []packedOffer) []referral.Handoff {
 	handoffs := make([]referral.Handoff, 0, len(offers))
 	for _, offer := range offers {

@@ -16,15 +16,15 @@ import (
 	"serasi/replication/ledger"
 )
 
-// ErrDiverged means that this node's copy of the ledger contradicts the events that the node has already applied.
-// Its disk or its history was exchanged. No handoff and no edit is possible until an admin has found out which is right.
+// ErrDiverged means that this node's copy of the ledger contradicts the events that the node has already applied, for example because its
+// files were exchanged. No case can be transferred or edited until an admin has found out which is right.
 var ErrDiverged = errors.New("handoff: the ledger here is not the one that was followed")
 
 // ErrBehind means that this node's copy of the ledger is being rebuilt, and does not yet reach the last event that the
 // node has applied. Nothing is lost, and the error ends once the copy has caught up.
 var ErrBehind = errors.New("handoff: the ledger here is behind what was followed")
 
-// Pull applies all new events of the ledger to the local handoffs and cases. A stored cursor names the last event that was
+// Pull applies all new events of the ledger to the local transfers, referrals and cases. A stored cursor names the last event that was
 // applied. It advances in the same transaction as the effects, so a crash neither skips an event nor applies one twice.
 //
 // Run calls Pull, and only one call may run at a time. The error is ErrDiverged, ErrBehind, or one of the store or the ledger.
@@ -35,8 +35,8 @@ func (svc *Service) Pull(ctx context.Context) error {
 			return err
 		}
 		if mismatch := svc.checkCursor(cursor); mismatch != nil {
-			// A mismatch is expected if this node has rejoined a federation that was recovered from an earlier event.
-			// The cursor then goes back to the last event that both histories share.
+			// The ledger may lack this node's last applied event because it was rebuilt from older data after a disaster.
+			// The cursor then goes back to the last event that the old and the new ledger share.
 			rewound, err := svc.rewindCursor(ctx, cursor)
 			if !rewound {
 				return errors.Join(mismatch, err)
@@ -61,25 +61,26 @@ func (svc *Service) Pull(ctx context.Context) error {
 	}
 }
 
-// finishPull runs when all events are applied. Only then can the local cases be compared with the ledger.
+// finishPull runs when all ledger events are applied, because only then can the local cases be checked against the ledger.
 func (svc *Service) finishPull(ctx context.Context, cursor replica.Cursor) error {
 	if svc.replica.Restored.Load() {
 		return svc.finishRestore(ctx, cursor)
 	}
-	// Correcting the cases does not depend on dropping the history from before a recovery, so it runs even if that fails.
+	// forgetPast deletes what was kept of a ledger that has since been rebuilt.
+	// Correcting the cases that contradict the ledger does not depend on that, so it runs even if forgetPast fails.
 	forgetErr := svc.forgetPast(ctx)
 	alignErr := svc.alignIfNeeded(ctx)
 	return errors.Join(forgetErr, alignErr)
 }
 
 // mayLiftRefusal reports whether the ledger may now accept commands that it refused before the event.
-// That is so when a balai becomes an active member, or when a new ledger version comes into force.
+// That is so when a balai becomes an active member, or when a new version of the ledger's rules comes into force.
 func mayLiftRefusal(event ledger.Event) bool {
 	return slices.Contains([]ledger.Act{ledger.Activate, ledger.Renew, ledger.Resume, ledger.Switch}, event.Act)
 }
 
-// checkCursor returns nil if this node's copy of the ledger contains the event that the cursor names.
-// It also records whether the ledger has diverged, and when its newest event arrived.
+// checkCursor returns nil if this node's copy of the ledger contains the last event that the node has applied (the cursor).
+// It also records whether the two contradict each other, and when the ledger's newest event arrived.
 func (svc *Service) checkCursor(cursor replica.Cursor) error {
 	var newest uint64
 	var hashAtCursor ledger.Hash
@@ -95,7 +96,7 @@ func (svc *Service) checkCursor(cursor replica.Cursor) error {
 		return fmt.Errorf("read the ledger: %w", err)
 	}
 	if cursor.N == 0 {
-		// This node has applied no event yet, so no history can contradict it.
+		// This node has applied no event yet, so the ledger cannot contradict it.
 		return nil
 	}
 	if !hasCursorEvent || newest < cursor.N {
@@ -113,32 +114,33 @@ func (svc *Service) checkCursor(cursor replica.Cursor) error {
 // All of that is read and decrypted beforehand, so that the write transaction stays short.
 type pulledEvent struct {
 	ledger.Event
-	// command is what a balai signed. It is zero for an event that the ledger made by itself, such as an expiry.
+	// command is the signed command that caused the event. It is zero if the ledger made the event itself, as for a missed deadline.
 	command ledger.Command
-	// step is the body of the command, if the command is a step of a handoff.
+	// step is the body of the command, if the command is a later step of a transfer or referral, such as "accept".
 	step ledger.StepBody
-	// handoff is the ledger's current state of the handoff, which may already include later events.
+	// handoff is the ledger's current state of the event's transfer or referral, which may already include later events.
 	handoff ledger.Handoff
 
-	// payload is what the other balai sealed to this one. openPayload decrypts it into summary or message.
+	// payload is the encrypted text that the other balai sent with the event. openPayload decrypts it into summary or message.
 	payload []byte
 	summary *record.SealedOffer
 	message *record.Message
-	// messageDigest is the SHA-256 of the decrypted message. A "receive" signs this digest as its handover record.
+	// messageDigest is the SHA-256 of the decrypted message.
+	// The command that completes a transfer signs this digest, which proves what the handover form said.
 	messageDigest ledger.Hash
 	// isUnreadable is true if the event has a payload that could not be decrypted.
 	isUnreadable bool
 
-	// foundCase is the local case of an event for which no handoff record names one. findCases sets it.
+	// foundCase is the local case that the event is about, if no stored transfer leads to it and findCases had to search for it.
 	foundCase domain.CaseID
 }
 
-// handoffID returns the id of the handoff that the event is about.
+// handoffID returns the id of the transfer or referral that the event is about.
 func (event pulledEvent) handoffID() domain.HandoffID {
 	return domain.HandoffID(event.handoff.ID.String())
 }
 
-// pullBatch applies the events that follow the cursor, and advances the cursor past them in the same transaction.
+// pullBatch applies a batch of ledger events, and stores the last one as the new cursor in the same transaction.
 func (svc *Service) pullBatch(ctx context.Context, cursor replica.Cursor, batch []ledger.Event) error {
 	events, err := svc.relevantEvents(batch)
 	if err != nil {
@@ -160,7 +162,7 @@ func (svc *Service) pullBatch(ctx context.Context, cursor replica.Cursor, batch 
 		}
 	}
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		// If another pull has moved the cursor since this batch was read, writing the batch could move it backwards.
+		// If a concurrent call of Pull has applied events since this batch was read, writing it could move the cursor backwards.
 		current, err := replica.LoadCursor(tx)
 		if err != nil {
 			return err
@@ -173,7 +175,7 @@ func (svc *Service) pullBatch(ctx context.Context, cursor replica.Cursor, batch 
 				return fmt.Errorf("event %d, %s: %w", event.N, event.Act, err)
 			}
 		}
-		// The cursor moves to the end of the whole batch, so it also passes the events that concern only other balai.
+		// The last event of the whole batch is stored as applied, so events that concern only other balai are not read again.
 		last := batch[len(batch)-1]
 		next := replica.Cursor{N: last.N, Hash: last.Hash, Pulled: ledger.At(svc.records.Now())}
 		return tx.Put(table.Settings, domain.NodeOwner, replica.CursorRow, next)
@@ -197,7 +199,7 @@ func (svc *Service) relevantEvents(batch []ledger.Event) ([]pulledEvent, error) 
 			if !event.concerns(self) {
 				continue
 			}
-			// A payload is sealed to its recipient, so this balai can open only those that the other one has sent.
+			// A payload is encrypted for its recipient, so this node loads only those that the other balai has sent, and not its own.
 			isFromOtherEnd := event.Subject.Kind == ledger.OfHandoff && event.Actor != self
 			if isFromOtherEnd && !event.command.Payload.IsZero() {
 				event.payload = view.Payload(event.handoff.ID, event.N)
@@ -212,7 +214,7 @@ func (svc *Service) relevantEvents(batch []ledger.Event) ([]pulledEvent, error) 
 	return relevant, nil
 }
 
-// decodeEvent returns an event with its decoded command and the current state of its handoff.
+// decodeEvent returns a ledger event with its decoded command, and the current state of its transfer or referral if it has one.
 func decodeEvent(view ledger.View, raw ledger.Event) (pulledEvent, error) {
 	event := pulledEvent{Event: raw}
 	if raw.Subject.Kind == ledger.OfHandoff {
@@ -233,23 +235,24 @@ func decodeEvent(view ledger.View, raw ledger.Event) (pulledEvent, error) {
 	return event, nil
 }
 
-// concerns reports whether the event may change anything at a balai.
+// concerns reports whether the ledger event may affect the given balai's data. A node skips all other events.
 func (event pulledEvent) concerns(balai ledger.NodeID) bool {
 	switch event.Subject.Kind {
 	case ledger.OfHandoff:
 		isSourceOrDestination := event.handoff.Side(balai) != 0
 		return isSourceOrDestination
 	case ledger.OfCase:
-		// Any balai may hold a copy of a case that the federation officers reassign.
+		// The event reassigns a case to another balai without a transfer, and any balai may hold a copy of that case.
 		return true
 	default:
-		// A balai's own command closes a row of its outbox, and a correction of the ledger's time may change any deadline.
+		// A balai needs the events of its own commands to stop resending them.
+		// SetBack corrects the ledger's clock, which may change any balai's deadlines.
 		return event.Actor == balai || event.Act == ledger.SetBack
 	}
 }
 
-// openPayload decrypts the summary or message that the other balai sent with an event. A payload that cannot be opened,
-// for example because its key was lost with a disk, does not stop the pull. Staff see a placeholder in its place.
+// openPayload decrypts the case summary or message that the other balai sent with an event. If that fails, for example because the key
+// was lost with a disk, the event is still applied, and staff see a placeholder in place of the text.
 func (svc *Service) openPayload(keys envelope.Keyring, event *pulledEvent) {
 	if len(event.payload) == 0 {
 		return
@@ -266,7 +269,8 @@ func (svc *Service) openPayload(keys envelope.Keyring, event *pulledEvent) {
 	}
 }
 
-// decryptPayload sets the summary of an offer, or the message of any other step. If it fails, it sets neither.
+// decryptPayload decrypts an event's payload: into event.summary if the event offers a case, and otherwise into event.message.
+// If it fails, it sets neither.
 func (svc *Service) decryptPayload(keys envelope.Keyring, event *pulledEvent) error {
 	address := svc.replica.AddressOf(event.handoff.ID, domain.BalaiCode(event.Actor), svc.cfg.Balai, event.Act.String())
 	if event.Act == ledger.Offer {

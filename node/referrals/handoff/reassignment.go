@@ -6,8 +6,8 @@ import (
 	"serasi/node/referrals/handoff/internal/record"
 )
 
-// applyReassignment carries out the federation officers' decision to give a case to another balai, because the responsible one
-// was silent for longer than its lease. A balai that loses a case in this way keeps its copy, which becomes read-only.
+// applyReassignment gives a case to another balai without a transfer. Officials can decide that in the ledger once the responsible balai
+// has been silent for longer than ledger.Lease. A balai that loses a case in this way keeps a read-only copy.
 func (svc *Service) applyReassignment(tx domain.Tx, event pulledEvent) error {
 	id, err := svc.records.ConfirmCase(tx, event.Subject.ID().String(), event.foundCase)
 	if err != nil {
@@ -28,26 +28,26 @@ func (svc *Service) applyReassignment(tx domain.Tx, event pulledEvent) error {
 	case isOursNow && localCase.State != domain.Open:
 		err = svc.regainCase(tx, localCase, event)
 	case isOursNow || localCase.State == domain.HandedOver:
-		// The state of the local case already matches the decision, so only its custody epoch changes.
+		// The local case is already in the right state, so only the ledger's counter of its changes of balai (the epoch) is stored.
 		return svc.cfg.Cases.SawEpoch(tx, id, event.Outcome.Epoch)
 	default:
 		err = svc.surrenderCase(tx, localCase, event)
 	}
 	if record.IsRefusal(err) {
-		// The case would refuse a retry too, which would block all later events. So the refusal is only logged.
+		// The state of the local case does not allow the change. A retry would fail too and block all later events, so it is only logged.
 		svc.cfg.Log.Error("what officers decided about a case could not be carried out here", "case", id, "event", event.N, "err", err)
 		return nil
 	}
 	return err
 }
 
-// reassignmentID returns the id that the history of a case shows for a reassignment.
-// No handoff has moved the case, so the id of the officers' command takes the place of a handoff's id.
+// reassignmentID returns the id that the history of a case shows when the case was given to another balai without a transfer.
+// There is no transfer id then, so the id of the ledger command takes its place.
 func reassignmentID(event pulledEvent) domain.HandoffID {
 	return domain.HandoffID(event.command.ID.String())
 }
 
-// regainCase makes the local copy of a case editable, after the officers have reassigned the case to this balai.
+// regainCase makes the local copy of a case editable, after the ledger has reassigned the case to this balai without a transfer.
 func (svc *Service) regainCase(tx domain.Tx, localCase domain.Case, event pulledEvent) error {
 	if err := svc.endOpenTransfer(tx, localCase, event); err != nil {
 		return err
@@ -56,7 +56,7 @@ func (svc *Service) regainCase(tx domain.Tx, localCase domain.Case, event pulled
 	return err
 }
 
-// surrenderCase makes the local copy of a case read-only, after the officers have reassigned the case to another balai.
+// surrenderCase makes the local copy of a case read-only, after the ledger has reassigned it to another balai without a transfer.
 func (svc *Service) surrenderCase(tx domain.Tx, localCase domain.Case, event pulledEvent) error {
 	if err := svc.endOpenTransfer(tx, localCase, event); err != nil {
 		return err
@@ -70,7 +70,7 @@ func (svc *Service) surrenderCase(tx domain.Tx, localCase domain.Case, event pul
 	})
 }
 
-// endOpenTransfer ends the transfer, if there is one, that was under way when the officers reassigned its case.
+// endOpenTransfer ends the transfer, if there is one, that was under way when the ledger reassigned its case by officials' decision.
 func (svc *Service) endOpenTransfer(tx domain.Tx, localCase domain.Case, event pulledEvent) error {
 	if _, err := record.ReplaceLapsed(tx, localCase.ID); err != nil {
 		return err
@@ -98,7 +98,7 @@ func (svc *Service) endOpenTransfer(tx domain.Tx, localCase domain.Case, event p
 	} else {
 		_, err = svc.cfg.Cases.Release(tx, localCase.ID, rec.ID)
 	}
-	// The transfer has ended in the ledger, so its record is stored as ended even if the case has refused the change.
+	// The transfer has ended in the ledger, so it is stored as ended even if the state of the local case did not allow the change.
 	if err != nil && !record.IsRefusal(err) {
 		return err
 	}

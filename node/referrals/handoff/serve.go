@@ -20,20 +20,20 @@ import (
 	"serasi/replication/ledger"
 )
 
-// OpenPacket answers another balai's request for a part of a handoff. caller is the balai whose key the connection has proved.
-// name is the id of the handoff followed by a suffix from packet.Suffixes, which selects one of these parts:
+// OpenPacket serves another balai's download of data that belongs to a transfer. caller is the balai that the connection has
+// authenticated. name is the id of the transfer followed by a suffix from packet.Suffixes, which selects one of these parts:
 //
-//   - The packet is the case file as it was offered. Only the destination of an accepted transfer gets it.
+//   - The packet is the case file as it was offered. Only the balai that has accepted the transfer gets it.
 //   - The copy is the case file as this node has it now. Only the balai that is now responsible for the case gets it.
-//   - A document is the content of one document that a packet or a copy has listed. An empty answer means "not yet".
-//   - The changes are the entries that were written after the packet. See package changes.
+//   - A document is the content of one document that is attached to the case. An empty answer means "not yet".
+//   - The changes are the entries that were added to the case after it was exported. See package changes.
 //   - The confirmation tells the sender of documents how many of them have arrived.
 //
-// All parts but the confirmation are sealed to the caller, and go only to a caller that is known to run release 1.0 or later.
-// Any other caller gets Unavailable. size and digest (SHA-256) describe the sealed bytes.
+// All parts but the confirmation are encrypted for the caller, and go only to a caller that is known to run release 1.0 or later.
+// Any other caller gets Unavailable. size and digest (SHA-256) describe the encrypted bytes.
 //
-// The error is NotFound for every caller who may not have the part, so that guessing a name reveals nothing.
-// It is Unavailable if the part may be available later, and ErrLost if it never will be.
+// The error is NotFound for every caller who may not have the requested data, so that guessing a name reveals nothing.
+// It is Unavailable if the data may be available later, and ErrLost if it never will be.
 func (svc *Service) OpenPacket(
 	ctx context.Context, caller domain.BalaiCode, name string,
 ) (content io.ReadSeekCloser, size int64, digest [32]byte, err error) {
@@ -65,8 +65,8 @@ func (svc *Service) OpenPacket(
 	return content, sealed.Size, sealed.Digest, nil
 }
 
-// errUnsupportedCaller refuses a node whose release is too old or unknown. Its kind is Unavailable because every release
-// retries after that, so the download continues by itself once the caller has been upgraded.
+// errUnsupportedCaller refuses a node whose software version is too old or unknown. Its kind is Unavailable because every version retries
+// after that, so the download continues by itself once the caller has been upgraded.
 var errUnsupportedCaller = domain.Unavailable.Because("case files go only to a server that is known to run SERASI 1.0 or later")
 
 // inMemory lets bytes in memory stand in for a file. It has nothing to close.
@@ -79,7 +79,7 @@ func unsealedAnswer(text []byte) (io.ReadSeekCloser, int64, [32]byte, error) {
 	return inMemory{bytes.NewReader(text)}, int64(len(text)), sha256.Sum256(text), nil
 }
 
-// sealedFileFor returns the file that holds the requested part, sealed to the caller, if the caller may have that part.
+// sealedFileFor returns the file with the data that another balai has requested, encrypted for that balai, if it may have the data.
 func (svc *Service) sealedFileFor(ctx context.Context, caller domain.BalaiCode, request packet.Name) (packet.SealedFile, error) {
 	switch request.Part {
 	case packet.PartChanges:
@@ -91,8 +91,8 @@ func (svc *Service) sealedFileFor(ctx context.Context, caller domain.BalaiCode, 
 	}
 }
 
-// sealedCaseFile returns the packet or the copy of a case, sealed to the caller.
-// The ledger must entitle the caller to it, and the person's consent and restrictions must allow it to leave.
+// sealedCaseFile returns a case file, encrypted for the caller. part selects the file as it was offered or as it is now.
+// The ledger must entitle the caller to it, and the person's consent and restrictions must allow it to be sent.
 func (svc *Service) sealedCaseFile(ctx context.Context, caller domain.BalaiCode, id ledger.ID, part string) (packet.SealedFile, error) {
 	if part == packet.PartPacket {
 		svc.awaitAcceptance(ctx, caller, id)
@@ -117,8 +117,8 @@ func (svc *Service) sealedCaseFile(ctx context.Context, caller domain.BalaiCode,
 		return packet.SealedFile{}, errors.New("handoff: the part was not released for this balai")
 	}
 
-	// Sealing gives different bytes each time. An interrupted download can resume only with the same bytes,
-	// so a file that was sealed earlier is served again as long as its key and content are current.
+	// Encrypting gives different bytes each time. An interrupted download can resume only with the same bytes, so a file that was
+	// encrypted earlier is served again as long as its key and content are current.
 	revision := permit.Case().Revision
 	earlier, wasSealed := rec.Ready[part]
 	isOutdatedCopy := part == packet.PartCopy && earlier.Revision != revision
@@ -130,8 +130,8 @@ func (svc *Service) sealedCaseFile(ctx context.Context, caller domain.BalaiCode,
 	return svc.sealPart(ctx, rec, part, recipient, revision)
 }
 
-// awaitAcceptance briefly delays the request of a destination whose acceptance has not yet reached this node's copy of the ledger.
-// Refusing the request would cost the destination a backoff. The delay grants nothing, because MayFetch reads the ledger afterwards.
+// awaitAcceptance briefly delays a request for a case file until this node's copy of the ledger shows that the caller has accepted the
+// transfer. A refusal would make the caller back off. The delay grants nothing, because the caller's right is checked afterwards.
 func (svc *Service) awaitAcceptance(ctx context.Context, caller domain.BalaiCode, id ledger.ID) {
 	const atMost = 500 * time.Millisecond
 	ctx, cancel := context.WithTimeout(ctx, atMost)
@@ -153,11 +153,12 @@ func (svc *Service) awaitAcceptance(ctx context.Context, caller domain.BalaiCode
 	}
 }
 
-// sealPart encrypts the packet or the copy of a case into a file, and stores the file's name in the record of the handoff.
+// sealPart encrypts a case file for another balai, writes it to disk, and stores the file's name in the record of the transfer.
+// part selects the case file as it was offered or as it is now.
 func (svc *Service) sealPart(
 	ctx context.Context, rec record.Record, part string, to packet.Recipient, revision uint64,
 ) (packet.SealedFile, error) {
-	// Two requests for one part would write the same file, so the second one is told to try again later.
+	// Two concurrent requests for the same data would write the same file, so the second one is told to try again later.
 	file := "out-" + string(rec.ID) + "-" + part
 	if _, isBeingSealed := svc.packets.Sealing.LoadOrStore(file, true); isBeingSealed {
 		return packet.SealedFile{}, packet.ErrBeingSealed
@@ -171,7 +172,8 @@ func (svc *Service) sealPart(
 	} else {
 		plain, err = svc.plainPacket(rec)
 	}
-	// A missing packet stops its transfer, so staff are told. A balai that has no copy to give has lost nothing.
+	// A transfer cannot finish without the case file that was offered, so staff are told of its loss.
+	// A request for a current copy of a case that this node does not have blocks nothing here, and is not reported.
 	if part == packet.PartPacket && errors.Is(err, packet.ErrLost) {
 		reportErr := svc.reportLostPacket(ctx, rec.ID)
 		return packet.SealedFile{}, errors.Join(err, reportErr)
@@ -191,7 +193,7 @@ func (svc *Service) sealPart(
 			rec.Ready = map[string]packet.SealedFile{}
 		}
 		rec.Ready[part] = sealed
-		// If documents follow the sealed file, this node keeps asking the recipient until it has confirmed all of them.
+		// Attached documents are downloaded separately, so this node keeps asking the other balai until it has confirmed all of them.
 		packetListsDocuments := part == packet.PartPacket && rec.SendsDocumentsSingly()
 		if packetListsDocuments || len(plain.Listed) > 0 {
 			if err := svc.documents.AwaitConfirmation(tx, rec, to.Code, plain.Listed...); err != nil {
@@ -206,7 +208,8 @@ func (svc *Service) sealPart(
 	return sealed, err
 }
 
-// plainPacket returns the unencrypted packet that was stored with the offer. The error is ErrLost if it is no longer on this disk.
+// plainPacket returns the case file that was exported when the transfer was offered, not yet encrypted for the other balai.
+// The error is ErrLost if it is no longer on this disk.
 func (svc *Service) plainPacket(rec record.Record) (packet.UnsealedPart, error) {
 	if rec.Packed == nil {
 		return packet.UnsealedPart{}, packet.ErrLost
@@ -215,8 +218,8 @@ func (svc *Service) plainPacket(rec record.Record) (packet.UnsealedPart, error) 
 	return packet.UnsealedPart{Write: write}, err
 }
 
-// reportLostPacket shows the staff of the source what to do about a packet that was lost with this node's disk.
-// The destination learns of the loss from the error of its request, so neither balai keeps waiting.
+// reportLostPacket marks a transfer whose exported case file was lost with this node's disk, so that staff here see what to do.
+// The receiving balai learns of the loss from the error of its download, so neither balai keeps waiting.
 func (svc *Service) reportLostPacket(ctx context.Context, id domain.HandoffID) error {
 	return svc.records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
 		if rec.HasEnded() {
@@ -233,7 +236,8 @@ func (svc *Service) reportLostPacket(ctx context.Context, id domain.HandoffID) e
 	})
 }
 
-// plainCopy returns the unencrypted file of a case as this node has it now, for a responsible balai that has lost its own.
+// plainCopy returns the unencrypted file of a case as this node has it now, for a balai that is responsible for the
+// case and has lost its own file.
 func (svc *Service) plainCopy(rec record.Record, to domain.BalaiCode) (packet.UnsealedPart, error) {
 	var bundle caseload.Bundle
 	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
@@ -243,8 +247,8 @@ func (svc *Service) plainCopy(rec record.Record, to domain.BalaiCode) (packet.Un
 	if err != nil {
 		return packet.UnsealedPart{}, err
 	}
-	// A document whose content is missing from this disk is left out, because the recipient would ask for it in vain.
-	// One that is still on its way to this node stays listed.
+	// A document whose content is missing from this disk is left out, because the other balai would ask for it in vain.
+	// One that this node has yet to download stays listed.
 	bundle.Documents = slices.DeleteFunc(bundle.Documents, func(document domain.Document) bool {
 		_, err := svc.packets.BlobWriter(document.Case, document.Blob)
 		return !document.Awaited && errors.Is(err, packet.ErrLost)
@@ -255,7 +259,7 @@ func (svc *Service) plainCopy(rec record.Record, to domain.BalaiCode) (packet.Un
 	}, nil
 }
 
-// exportCopy exports the local case that has a handle. The error is ErrLost if this node has no such case.
+// exportCopy exports a local case, given the id by which all balai know it. The error is ErrLost if this node has no such case.
 func (svc *Service) exportCopy(tx domain.Tx, handle string, to domain.BalaiCode) (caseload.Bundle, error) {
 	id, err := svc.records.CaseOf(tx, handle)
 	if err != nil {
@@ -276,7 +280,8 @@ func (svc *Service) exportCopy(tx domain.Tx, handle string, to domain.BalaiCode)
 	if err != nil {
 		return caseload.Bundle{}, err
 	}
-	// Earlier releases do not know hidden cases. They still protect one if its file names all the groups that a reader needs.
+	// Older versions of this program ignore the Hidden flag.
+	// They still protect a hidden case if its file lists every confidentiality category for which a reader must be cleared.
 	if bundle.Case.Hidden {
 		bundle.Case.Confidentiality = bundle.Case.Groups()
 	}

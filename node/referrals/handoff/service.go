@@ -35,12 +35,12 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Lease is how long this balai may edit the cases that the ledger knows without hearing from the ledger. After that,
-// those cases accept only addenda. The federation officers may reassign a case only after ledger.Lease, which is a
-// day longer, so two balai never edit one case at the same time.
+// Lease is how long this node may go without news from the ledger and still edit cases that the ledger tracks. After that, staff can only
+// append entries to them. A silent balai's cases can be reassigned only after ledger.Lease, which is a day longer, so two balai never
+// edit one case at the same time.
 const Lease = ledger.Lease - 24*time.Hour
 
-// A Service moves cases between this balai and others. Its methods may be called concurrently, but Run only once.
+// A Service transfers cases between this balai and others. Its methods may be called concurrently, but Run only once.
 type Service struct {
 	cfg Config
 
@@ -67,33 +67,34 @@ type Service struct {
 	holders     *holders.Service
 	inbound     *inbound.Service
 
-	housekeeping chan struct{}   // A send on this channel starts the housekeeping before its interval has passed.
-	alignAfter   <-chan struct{} // The comparison of all cases with the ledger waits until this is closed. See AlignAfter.
+	housekeeping chan struct{}   // A send on this channel runs KeepHouse before its interval has passed.
+	alignAfter   <-chan struct{} // The check of all local cases against the ledger waits until this is closed.
 
-	// These fields measure for how long this node has not heard from the ledger. Editable compares that with Lease.
+	// These fields measure how long this node has had no news from the ledger. Editable refuses edits once that exceeds Lease.
 	heardEvent atomic.Uint64 // This is the number of the newest event in this node's copy of the ledger.
-	heard      atomic.Int64  // This is the ledger's time of that newest event, in milliseconds.
-	heardAt    atomic.Int64  // This is when that newest event arrived, in nanoseconds since the service was opened.
+	heard      atomic.Int64  // This is the timestamp of the newest ledger event, in milliseconds.
+	heardAt    atomic.Int64  // This is when the newest ledger event arrived, in nanoseconds since Open.
 	opened     time.Time     // This is when Open ran. Its monotonic reading is not affected if the clock is set back.
 
 	// restoration is zero unless this node was started from a backup or from a copy of its data folder.
 	restoration restoration
-	// past holds the events that this node had applied before it rejoined a recovered federation, and is otherwise nil.
-	// It has no lock, because only Pull uses it once Run has begun.
+	// past is nil unless the ledger was rebuilt from older data after a disaster. It then holds the events that this node had applied
+	// before, so that none is applied twice. It has no lock, because only Pull uses it once Run has begun.
 	past *pastHistory
 }
 
-// Open returns the handoff service of this node. It starts no background work, which is left to Run.
+// Open returns the service that transfers this node's cases. It starts no background work, which is left to Run.
 //
-// If the node was restored from a backup, Open marks the commands that were pending in the backup as Undecided.
-// They are not sent again until a person decides, because they may be out of date.
+// If the node was restored from a backup, Open marks the ledger commands that were still queued in the backup as Undecided.
+// They are not sent until a user confirms them, because they may be out of date.
 func Open(cfg Config) (*Service, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
 	}
 	svc := &Service{cfg: cfg.withDefaults(), opened: time.Now(), housekeeping: make(chan struct{}, 1)}
 	svc.connect()
-	// After every start, the first complete Pull compares all local cases with the ledger.
+	// As a safety check after every start, Pull compares all local cases with the ledger once it has caught up.
+	// This is not crash recovery: an interrupted transfer continues because Run finds its command still stored in the outbox.
 	svc.replica.Misaligned.Store(true)
 	if err := svc.holdRestored(); err != nil {
 		return nil, fmt.Errorf("open the handoff service: %w", err)
@@ -101,12 +102,12 @@ func Open(cfg Config) (*Service, error) {
 	return svc, nil
 }
 
-// Run pulls events, sends commands, fetches files and does the housekeeping until ctx ends. It returns when all of that has
-// stopped. Each loop starts from the stored rows, and so continues whatever a crash or a shutdown has interrupted.
+// Run applies ledger events, sends queued commands, downloads case files and does maintenance until ctx ends. It returns when all of that
+// has stopped. Each loop starts from the database, and so continues whatever a crash or a shutdown has interrupted.
 func (svc *Service) Run(ctx context.Context) {
 	newEvents, unsubscribe := svc.cfg.Ledger.Subscribe()
 	defer unsubscribe()
-	// The pull loop wakes the outbox through this channel, because a new event may be what a command waits for.
+	// pullLoop uses this channel to tell the outbox of new ledger events, because a queued command may be waiting for one.
 	wakeOutbox := make(chan struct{}, 1)
 	var loops sync.WaitGroup
 	loops.Go(func() { svc.pullLoop(ctx, newEvents, wakeOutbox) })
@@ -126,7 +127,7 @@ func (svc *Service) pullLoop(ctx context.Context, newEvents <-chan struct{}, wak
 	for turn := range svc.cfg.Changes.Every(ctx, svc.cfg.Poll, newEvents) {
 		loop.Wake(wakeOutbox)
 		if err := svc.pullAndReaddress(ctx, &readdressedAt); err != nil {
-			// A failed pull is repeated at every poll, so the same error is logged only once.
+			// Applying the ledger's events is retried at every poll, so an error that repeats is logged only once.
 			if ctx.Err() == nil && err.Error() != lastLogged {
 				lastLogged = err.Error()
 				svc.cfg.Log.Error("the inbox is behind the ledger", "err", err)
@@ -135,14 +136,14 @@ func (svc *Service) pullLoop(ctx context.Context, newEvents <-chan struct{}, wak
 			continue
 		}
 		lastLogged = ""
-		// An idle node sleeps until it is woken. It polls only while it is catching up or has commands to send.
+		// An idle node sleeps until it is woken. It polls only while its copy of the ledger is not usable, or it has commands to send.
 		isCatchingUp := svc.replica.Writable() != nil
 		turn.AgainIf(isCatchingUp || svc.outbox.HasPending())
 	}
 }
 
-// pullAndReaddress applies the new events. An event may have moved a case, so the notices of entries that were written after
-// its handover are then addressed to the balai that has it now. readdressedAt is the last event for which that was done.
+// pullAndReaddress applies new ledger events. If this node holds entries for a case that has left, it then notifies the balai that has
+// the case now, which an event may have changed. readdressedAt is the last event for which that was done.
 func (svc *Service) pullAndReaddress(ctx context.Context, readdressedAt *uint64) error {
 	if err := svc.Pull(ctx); err != nil {
 		return err
@@ -165,21 +166,22 @@ func (svc *Service) housekeepingLoop(ctx context.Context) {
 	jobs.Run(ctx, schedule.Job{Name: "handoff-upkeep", Run: svc.KeepHouse, Poll: svc.cfg.KeepHouse, Wake: svc.housekeeping})
 }
 
-// KeepHouse rotates the sealing key, anchors the audit trail in the ledger, drops expired packets and destroys old keys,
-// each if it is due. It does nothing while this node's copy of the ledger cannot be trusted. Run calls it regularly.
+// KeepHouse does the maintenance that is due: it rotates this node's encryption key, writes the audit log's hash to the ledger, and
+// deletes expired case file exports and old keys. It does nothing while this node's copy of the ledger contradicts the
+// events applied so far, or is catching up after a restore. Run calls it regularly.
 func (svc *Service) KeepHouse(ctx context.Context) error {
 	if svc.replica.Diverged.Load() || svc.replica.Restored.Load() {
 		return nil
 	}
-	// The housekeeping jobs do not depend on each other, so each one runs even if an earlier one has failed.
+	// The maintenance jobs do not depend on each other, so each one runs even if an earlier one has failed.
 	rotateErr := svc.sealKeys.RotateIfOld(ctx)
 	anchorErr := svc.anchorIfDue(ctx)
 	dropErr := svc.dropExpired(ctx)
 	destroyErr := svc.sealKeys.DestroyOldKeys(ctx)
 	var readdressErr error
 	if svc.replica.Writable() == nil {
-		// The pull loop repeats the notices of late entries only after a new event, which may be a day away.
-		// A notice that was delivered does not prove that the entries were fetched, so they are repeated here too.
+		// Remind other balai to fetch the entries that staff wrote here for cases that have since left. pullLoop does that only after a
+		// new ledger event, which may be a day away, and a delivered reminder does not prove that they were fetched.
 		readdressErr = svc.changes.ReaddressLate(ctx)
 	}
 	return errors.Join(rotateErr, anchorErr, dropErr, destroyErr, readdressErr)

@@ -10,45 +10,45 @@ import (
 	"serasi/replication/ledger"
 )
 
-// progress is how far the sending of one pending row has come. It is kept only in memory.
-// A restart loses it, with the sole effect that every pending row is tried again at once.
+// progress is the retry state of one queued ledger command. It is kept only in memory.
+// A restart loses it, with the sole effect that every queued command is tried again at once.
 type progress struct {
 	tries   int
 	nextTry time.Time
 	delay   delay
-	// isCommitted is true if the ledger has committed the command, and the row only waits for the pull to close it.
+	// isCommitted is true if the ledger has committed the command. It is then not sent again while this node has yet to apply its event.
 	isCommitted bool
-	// wasSignedAgain is true if a refused command of this row has already been replaced by a new one.
+	// wasSignedAgain is true if the ledger refused the command, and it has already been rebuilt and signed again once.
 	wasSignedAgain bool
 }
 
-// isDue reports whether the row should be tried now.
+// isDue reports whether the queued command should be sent now.
 func (p progress) isDue() bool { return !p.isCommitted && !time.Now().Before(p.nextTry) }
 
-// A delayReason says why a pending row has not been committed yet.
+// A delayReason says why a queued command has not been committed to the ledger yet.
 type delayReason uint8
 
 const (
 	notDelayed      delayReason = iota
 	noAnswer                    // The last try failed without an answer from the ledger.
-	dateUnconfirmed             // The clock has leapt ahead, and the admin must confirm the date before anything is sent.
-	fileNotHere                 // A "receive" waits until the case file has been downloaded.
+	dateUnconfirmed             // This node's clock has jumped ahead, and nothing is sent until the admin confirms the date.
+	fileNotHere                 // The command completes a transfer, and waits until the case file has been downloaded.
 	personObjects               // The person has withdrawn consent, or restricted the use of their data.
-	noSealKey                   // The other balai has published no key to which the payload could be sealed.
-	peerUnsupported             // The release of the other balai is too old or unknown.
+	noSealKey                   // The other balai has published no public key with which to encrypt the payload.
+	peerUnsupported             // The other balai's version of this program is too old or unknown.
 	refusedForNow               // The ledger has refused the command, but may accept the same bytes later.
-	eventNotPulled              // The other balai has acted first, and this node has not yet applied that step.
-	signingAgain                // The ledger has refused the command for good, and a new command replaces it.
+	eventNotPulled              // The other balai's command reached the ledger first, and this node has yet to apply it.
+	signingAgain                // The ledger has refused the signed bytes for good, so the command is rebuilt and signed again.
 )
 
-// A delay is the reason why a row waits, with the details that staff are shown.
+// A delay is the reason why a queued command waits, with the details that staff are shown.
 type delay struct {
 	reason  delayReason
 	refusal ledger.Reason // This is the ledger's refusal if the reason is refusedForNow.
 	cause   error         // This names the balai and its problem if the reason is peerUnsupported.
 }
 
-// mayEndWithNews reports whether a new event or a finished download is a reason to try the row again at once.
+// mayEndWithNews reports whether a new ledger event or a finished download is a reason to retry the delayed command at once.
 func (d delay) mayEndWithNews() bool {
 	switch d.reason {
 	case notDelayed, refusedForNow, signingAgain:
@@ -84,7 +84,7 @@ func (d delay) text() string {
 	}
 }
 
-// progressOf returns the progress of a row. It is zero for a row that has not been tried since the node started.
+// progressOf returns the retry state of a queued command. It is zero for one that has not been tried since the node started.
 func (svc *Queue) progressOf(id string) progress {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -112,7 +112,7 @@ func (svc *Queue) markCommitted(row Row) {
 	svc.setProgress(row.ID, p)
 }
 
-// hold delays a row that waits for something that this node can check by itself, such as the arrival of a file.
+// hold delays a queued command that waits for something that this node can check by itself, such as the arrival of a file.
 // Checking again sends nothing, so the delay does not grow and does not count as a try.
 func (svc *Queue) hold(row Row, why delay) {
 	p := svc.progressOf(row.ID)
@@ -121,7 +121,7 @@ func (svc *Queue) hold(row Row, why delay) {
 	svc.setProgress(row.ID, p)
 }
 
-// backOff counts a failed try of a row, and schedules the next one after a pause that grows with each failure.
+// backOff counts a failed try to send a command, and schedules the next one after a pause that grows with each failure.
 func (svc *Queue) backOff(row Row, why delay) {
 	p := svc.progressOf(row.ID)
 	p.tries++
@@ -130,7 +130,7 @@ func (svc *Queue) backOff(row Row, why delay) {
 	svc.setProgress(row.ID, p)
 }
 
-// backOffAfterError schedules the next try of a row whose last try ended with an error, and not with an answer of the ledger.
+// backOffAfterError schedules the next try of a command whose last try ended with an error, and not with an answer of the ledger.
 func (svc *Queue) backOffAfterError(row Row, err error) {
 	reason := noAnswer
 	if errors.Is(err, replication.ErrLeap) {
@@ -140,12 +140,12 @@ func (svc *Queue) backOffAfterError(row Row, err error) {
 	svc.cfg.Log.Debug("a command waits", "row", row.ID, "act", row.Act, "tries", svc.progressOf(row.ID).tries, "err", err)
 }
 
-// EndAllBackoffs makes every uncommitted row due now. The caller then calls Wake.
+// EndAllBackoffs makes every queued command that is not yet committed due now. The caller then calls Wake to have them sent.
 func (svc *Queue) EndAllBackoffs() {
 	svc.endBackoffs(func(delay) bool { return true })
 }
 
-// EndBackoffsAfterNews makes the rows due now that a new event or a finished download may have unblocked.
+// EndBackoffsAfterNews makes those queued commands due now that a new ledger event or a finished download may have unblocked.
 func (svc *Queue) EndBackoffsAfterNews() {
 	svc.endBackoffs(delay.mayEndWithNews)
 }
@@ -161,13 +161,13 @@ func (svc *Queue) endBackoffs(shouldEnd func(delay) bool) {
 	}
 }
 
-// untilNextTry returns how long it is until the first of the rows needs attention again.
+// untilNextTry returns how long the sending loop may sleep before one of the queued commands needs attention again.
 func (svc *Queue) untilNextTry(rows []Row) time.Duration {
 	pause := svc.cfg.MaxBackoff
 	for _, row := range rows {
 		p := svc.progressOf(row.ID)
 		if p.isCommitted {
-			// The pull will soon close a committed row, and the next row of its handoff may then be sent.
+			// A committed command leaves the queue as soon as this node applies its event, and the next one may then be sent.
 			pause = min(pause, svc.cfg.Poll)
 		} else if !p.nextTry.IsZero() {
 			pause = min(pause, time.Until(p.nextTry))

@@ -13,7 +13,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// newCommand returns the unsigned command of a row, under a new id. If the command has a payload, newCommand seals it into the row.
+// newCommand builds the unsigned ledger command for an outbox row, under a new id.
+// If a case summary or a message goes with the command, newCommand encrypts it into row.Payload.
 func (svc *Queue) newCommand(row *Row, content stepContent) (ledger.Command, error) {
 	command := ledger.Command{
 		ID:     svc.cfg.NewTimedID(),
@@ -47,7 +48,7 @@ func (svc *Queue) newCommand(row *Row, content stepContent) (ledger.Command, err
 	return svc.stepCommand(command, row, content.message)
 }
 
-// offerCommand completes the command of an offer. Its payload is the summary of the case.
+// offerCommand completes the ledger command that offers a case to another balai. Its encrypted payload is the summary of the case.
 func (svc *Queue) offerCommand(command ledger.Command, row *Row) (ledger.Command, error) {
 	summary, err := svc.summaryOf(*row)
 	if err != nil {
@@ -62,7 +63,8 @@ func (svc *Queue) offerCommand(command ledger.Command, row *Row) (ledger.Command
 	return command, nil
 }
 
-// stepCommand completes the command of a step after the offer. It has a payload only if staff wrote a message with the step.
+// stepCommand completes a later command of a transfer or referral, such as "accept".
+// It has an encrypted payload only if staff wrote a message to the other balai.
 func (svc *Queue) stepCommand(command ledger.Command, row *Row, message record.Message) (ledger.Command, error) {
 	if row.HasMessage {
 		key, err := svc.sealPayload(&command, row, row.Act, message)
@@ -75,8 +77,8 @@ func (svc *Queue) stepCommand(command ledger.Command, row *Row, message record.M
 	return command, nil
 }
 
-// sealPayload encrypts a value to the other balai's current key, and returns the id of that key.
-// The sealed bytes go into the row. Their digest goes into the command, so that its signature covers them.
+// sealPayload encrypts a value with the other balai's current public key, and returns the id of that key.
+// The encrypted bytes go into the row. Their digest goes into the command, so that its signature covers them.
 func (svc *Queue) sealPayload(command *ledger.Command, row *Row, part string, value any) (ledger.KeyID, error) {
 	recipient, isMember, err := svc.cfg.Replica.Member(row.To)
 	if err != nil {
@@ -94,7 +96,7 @@ func (svc *Queue) sealPayload(command *ledger.Command, row *Row, part string, va
 	return recipient.SealKey(), nil
 }
 
-// summaryOf returns the unencrypted payload of an offer: the summary of the case, and its links to relatives.
+// summaryOf returns the plaintext that is sent with the offer of a case: the case's summary, and its links to the person's relatives.
 func (svc *Queue) summaryOf(row Row) (summary record.SealedOffer, err error) {
 	err = svc.cfg.Store.View(func(tx domain.Tx) error {
 		rec, err := record.Need(tx, row.Handoff)
@@ -114,9 +116,9 @@ func (svc *Queue) summaryOf(row Row) (summary record.SealedOffer, err error) {
 	return summary, err
 }
 
-// automaticCommand completes a command that the node sends by itself: a key rotation, an audit anchor or a receipt.
-// Such a command follows whatever the ledger now holds for its subject. A step that a person decided must not do that,
-// because it has to name the state that the person saw.
+// automaticCommand completes a command that the node sends without a user: a key rotation, the audit log's latest hash, or a confirmation
+// of delivery. It sets Prev, the state that the ledger must still be in to accept the command, to the current state. A user's command
+// must not be built this way, because it has to name the state that the user saw.
 func (svc *Queue) automaticCommand(command ledger.Command, subject ledger.Subject, body ledger.Body) (ledger.Command, error) {
 	command.Subject = subject
 	command.Body = body
@@ -127,8 +129,8 @@ func (svc *Queue) automaticCommand(command ledger.Command, subject ledger.Subjec
 	return command, err
 }
 
-// StaffPseudonym returns the name under which the ledger shows a user's steps in one handoff.
-// Each handoff has its own salt, so other balai cannot link one user's steps across handoffs.
+// StaffPseudonym returns the name under which the ledger shows a user's commands in one transfer or referral.
+// Each of those has its own salt, so other balai cannot recognise the same user in another one.
 func StaffPseudonym(salt string, user domain.UserID) (pseudonym ledger.Staff) {
 	raw, _ := hex.DecodeString(salt) // The salt comes from record.NewSalt, so it is valid hex.
 	sum := sha256.Sum256(append(raw, user...))

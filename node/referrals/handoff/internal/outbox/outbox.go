@@ -1,4 +1,4 @@
-// Package outbox stores signed commands and sends them to the ledger until it answers.
+// Package outbox queues this node's ledger commands on disk, signs them, and sends them until the ledger commits or refuses them.
 package outbox
 
 import (
@@ -49,8 +49,8 @@ type Config struct {
 	FailPoint func(name string)
 }
 
-// A Queue is the durable outbox of this node. A use case adds a row in its own transaction, and Run sends the row's
-// command until the ledger has committed or refused it. Its methods may be called concurrently.
+// A Queue is the durable outbox of this node. A caller adds an unsigned row in its own database transaction.
+// Run signs the row's command, and sends it until the ledger has committed or refused it. Its methods may be called concurrently.
 type Queue struct {
 	cfg Config
 

@@ -59,7 +59,7 @@ func (svc *Queue) applyRemedy(tx domain.Tx, refused Row, why ledger.Reason, chos
 		return chosen, err
 	}
 	if !isOpen || row.Command != refused.Command {
-		// The pull has closed or changed the row while its command was on the way, so the refusal is out of date.
+		// The row was closed or changed while its command was on the way to the ledger, so the refusal is out of date.
 		return chosen, nil
 	}
 	if chosen == reconsider {
@@ -118,6 +118,8 @@ func remedyFor(row Row, why ledger.Reason) remedy {
 	case !why.Final():
 		return sendSameLater
 	case why == ledger.OldSealKey, why == ledger.KeyRetired, why == ledger.IDTaken:
+		// A new command gets current keys and a new id. KeyRetired also means that this balai was revoked or has left.
+		// Signing again cannot help then: the command stays queued, and the case of a queued transfer stays locked.
 		return signAgain
 	case row.Receipt && why == ledger.NotNow:
 		// The ledger already has this receipt, from an earlier copy of this node.

@@ -12,44 +12,45 @@ import (
 	"serasi/replication/ledger"
 )
 
-// These are the states of an outbox row. Their values are stored, and REST shows them.
+// These are the states of a queued ledger command (a Row). Their values are stored, and the REST API shows them.
 const (
-	Pending   = "pending"   // The row is sent again and again until the ledger commits or refuses its command.
+	Pending   = "pending"   // The command is sent again and again until the ledger commits or refuses it.
 	Committed = "committed" // The ledger has committed the command, and this node has applied the event.
 	Rejected  = "rejected"  // The command will never take effect, and the row's Reason says why.
-	Undecided = "undecided" // The row came back from a backup, and a person must decide whether it is still to be sent.
+	Undecided = "undecided" // The command was restored from a backup, and a user must decide whether it is still to be sent.
 )
 
-// A Row is one command on its way to the ledger, as the table Outbox stores it.
+// A Row is one command that is queued for the ledger, as the database table Outbox stores it.
 //
-// A use case stores the row unsigned. The sender later signs it and stores the bytes, and only then sends them.
-// The row is closed when the pull applies the command's event, or when the ledger refuses the command for good.
+// Enqueue stores the row unsigned. The background loop Queue.Run later signs it and stores the bytes, and only then sends them.
+// Sending ends when this node applies the command's event from the ledger, or when the command is refused or withdrawn for good.
 type Row struct {
 	referral.Queued
-	// Handle is the id by which all balai know the case of a transfer.
+	// Handle is the id by which all balai know the case that is being transferred.
 	Handle string `json:"handle,omitempty"`
-	// Prev is the hash of the handoff's latest step as the user saw it. The ledger refuses the command if another step came since.
+	// Prev is the hash of the transfer's or referral's latest step, such as "accept", as the user saw it.
+	// The ledger refuses the command if another step came since.
 	Prev ledger.Hash `json:"prev"`
 
-	// One of these four fields is the body of the command. A receipt has none of them.
+	// One of these four fields is the body of the command. A command that only confirms delivery or reading has none of them.
 	Offer  *ledger.OfferBody  `json:"offer,omitempty"`
 	Step   *ledger.StepBody   `json:"step,omitempty"`
 	Rotate *ledger.RotateBody `json:"rotate,omitempty"`
 	Anchor *ledger.AnchorBody `json:"anchor,omitempty"`
 
-	// Held is the id of the case or handoff under which the step's message is stored.
+	// Held is the id under which the staff's message for this command is stored: that of the case, or else that of the handoff.
 	Held string `json:"held,omitempty"`
-	// HasMessage is true if staff wrote a message that is sent with the step.
+	// HasMessage is true if staff wrote a message to the other balai that is sent with the command.
 	HasMessage bool `json:"hasWord,omitempty"`
-	// Staff is the pseudonym under which the ledger shows the user who took the step.
+	// Staff is the pseudonym under which the ledger shows the user who issued the command.
 	Staff ledger.Staff `json:"staff"`
-	// By is the user who took the step, and who is notified if the ledger refuses it.
+	// By is the user who issued the command, and who is notified if the ledger refuses it.
 	By domain.UserID `json:"by,omitempty"`
-	// Receipt is true for "deliver" and "read", which the node sends by itself.
+	// Receipt is true for the commands "deliver" and "read", with which a node confirms that a message arrived or was read.
 	Receipt bool `json:"receipt,omitempty"`
 
-	// The remaining fields are zero until the row is signed. Every try then sends exactly these bytes,
-	// so that the ledger can recognise a repetition by the id in Command.
+	// The remaining fields are zero until the command is signed.
+	// Every try then sends exactly these bytes, so that the ledger can recognise a repetition by the id in Command.
 	Command ledger.ID `json:"command"`
 	Bytes   []byte    `json:"bytes,omitempty"`
 	Sig     [64]byte  `json:"sig"`
@@ -59,20 +60,21 @@ type Row struct {
 // counterRow is the key in the table Settings under which the number of the newest outbox row is stored.
 const counterRow = "outbox counter"
 
-// closedOwner is the owner under which the table Outbox keeps closed rows. The sender reads only the node's own rows,
-// so the closed ones do not slow it down.
+// closedOwner is the key prefix under which the table Outbox keeps finished rows.
+// Queue.Run reads only the unfinished rows, which have another prefix, so the finished ones do not slow it down.
 const closedOwner = "sent"
 
 // rowID returns the id of the outbox row with a number. The ids have a fixed width, so they sort in the order of the numbers.
 func rowID(number uint64) string { return fmt.Sprintf("%016x", number) }
 
-// LedgerAct returns the act of the row's command in the ledger's type.
+// LedgerAct returns the kind of the row's command, such as "accept", as a ledger.Act.
 func (r Row) LedgerAct() ledger.Act {
 	act, _ := ledger.ParseAct(r.Act)
 	return act
 }
 
-// isStepOfStaff reports whether the row is a step of a handoff, and not a receipt or a command about this balai itself.
+// isStepOfStaff reports whether the row is a user's decision in a transfer or referral, such as "accept".
+// It is false for the commands that the node sends by itself, such as a delivery confirmation or a key rotation.
 func (r Row) isStepOfStaff() bool { return r.Handoff != "" && !r.Receipt }
 
 // IsSigned reports whether the row holds signed bytes. If it does, they may have reached the ledger.
@@ -84,8 +86,8 @@ func (r Row) Proposal() ledger.Proposal {
 	return ledger.Proposal{Signed: ledger.Signed{Bytes: r.Bytes, Sig: r.Sig}, Payload: r.Payload}
 }
 
-// DropSignature removes the signed bytes, so that the next try seals and signs a new command.
-// Call it only if the old command can never take effect, or the step could happen twice.
+// DropSignature removes the signed bytes, so that the next try builds and signs a new command.
+// Call it only if the old command can never take effect, or the ledger could commit both.
 func (r *Row) DropSignature() {
 	r.Command = ledger.ID{}
 	r.dropBytes()
@@ -98,7 +100,7 @@ func (r *Row) dropBytes() {
 }
 
 // Enqueue gives a row the next id and stores it as pending, inside the caller's transaction.
-// The sender is woken once that transaction has committed.
+// Once that transaction has committed, Run is woken to sign the row's command and send it to the ledger.
 func (svc *Queue) Enqueue(tx domain.Tx, row *Row) error {
 	var number uint64
 	if _, err := tx.Get(table.Settings, domain.NodeOwner, counterRow, &number); err != nil {
@@ -115,12 +117,12 @@ func (svc *Queue) Enqueue(tx domain.Tx, row *Row) error {
 	return Put(tx, *row)
 }
 
-// Put stores an outbox row that has not been closed.
+// Put stores an outbox row whose command is not yet committed or rejected.
 func Put(tx domain.Tx, row Row) error {
 	return tx.Put(table.Outbox, domain.NodeOwner, row.ID, row)
 }
 
-// Load returns the outbox row with an id. isOpen is false if there is no such row, or if it has been closed.
+// Load returns the outbox row with an id. isOpen is false if there is no such row, or if its command was committed or rejected.
 func Load(tx domain.Tx, id string) (row Row, isOpen bool, err error) {
 	isOpen, err = tx.Get(table.Outbox, domain.NodeOwner, id, &row)
 	if err != nil {
@@ -129,18 +131,19 @@ func Load(tx domain.Tx, id string) (row Row, isOpen bool, err error) {
 	return row, isOpen, nil
 }
 
-// PendingOf returns the pending and undecided rows for which want is true, oldest first.
+// PendingOf returns the outbox rows that are not yet committed or rejected, and for which want is true, oldest first.
 func PendingOf(tx domain.Tx, want func(Row) bool) ([]Row, error) {
 	rows, err := stored.Rows[Row](tx, table.Outbox, domain.NodeOwner)
 	return slices.DeleteFunc(rows, func(row Row) bool { return !want(row) }), err
 }
 
-// OfHandoff returns a filter for PendingOf that selects the rows of one handoff.
+// OfHandoff returns a filter for PendingOf that selects the queued commands of one transfer or referral.
 func OfHandoff(id domain.HandoffID) func(Row) bool {
 	return func(row Row) bool { return row.Handoff == id }
 }
 
-// PendingAct returns the newest step of a handoff that staff have taken and the ledger has not yet settled. Receipts do not count.
+// PendingAct returns the newest command that staff have issued for a transfer or referral, and that is still queued for the ledger.
+// Automatic confirmations of delivery or reading do not count.
 func PendingAct(tx domain.Tx, id domain.HandoffID) (newest Row, found bool, err error) {
 	rows, err := PendingOf(tx, func(row Row) bool { return row.Handoff == id && !row.Receipt })
 	if err != nil {
@@ -155,13 +158,13 @@ func PendingAct(tx domain.Tx, id domain.HandoffID) (newest Row, found bool, err 
 // messageKey returns the key in the table Correspondence under which the message of an outbox row is stored.
 func messageKey(id string) string { return "word " + id }
 
-// PutMessage stores the message that staff wrote with a queued step. It is stored with the case and not in the
-// outbox row, so that erasing the person also erases the message.
+// PutMessage stores the message that staff wrote with a queued command.
+// It is stored with the case and not in the outbox row, so that erasing the person's data also erases the message.
 func (svc *Queue) PutMessage(tx domain.Tx, row Row, message record.Message) error {
 	return tx.Put(table.Correspondence, row.Held, messageKey(row.ID), message)
 }
 
-// LoadMessage returns the message that staff wrote with a queued step, or an empty message if they wrote none.
+// LoadMessage returns the message that staff wrote with a queued command, or an empty message if they wrote none.
 func LoadMessage(tx domain.Tx, row Row) (message record.Message, err error) {
 	if !row.HasMessage {
 		return message, nil
@@ -172,8 +175,8 @@ func LoadMessage(tx domain.Tx, row Row) (message record.Message, err error) {
 	return message, nil
 }
 
-// Close ends the sending of a row, and keeps it as Committed or Rejected. event is the number of a committed row's event.
-// The row's message and signed bytes are deleted, because they have either reached the ledger or are void.
+// Close ends the sending of a row, and keeps it as Committed or Rejected. event is the ledger's event number of a committed command.
+// The row's message and signed bytes are deleted, because they have either reached the ledger or will never be needed.
 func (svc *Queue) Close(tx domain.Tx, row Row, state, reason string, event uint64) error {
 	row.State = state
 	row.Reason = reason
@@ -188,7 +191,7 @@ func (svc *Queue) Close(tx domain.Tx, row Row, state, reason string, event uint6
 	row.dropBytes()
 	tx.After(func() {
 		svc.dropProgress(row.ID)
-		// The next row of the same handoff has waited behind this one, and may be sent now.
+		// The commands of one transfer are sent in order, so the next one may have been waiting for this one.
 		svc.Wake()
 	})
 	if err := tx.Put(table.Outbox, closedOwner, row.ID, row); err != nil {
@@ -197,19 +200,19 @@ func (svc *Queue) Close(tx domain.Tx, row Row, state, reason string, event uint6
 	return tx.Delete(table.Outbox, domain.NodeOwner, row.ID)
 }
 
-// Letters writes the official letters of a handoff, inside the caller's transaction. letter.Service implements it.
+// Letters writes the official letters of a transfer or referral, inside the caller's transaction. letter.Service implements it.
 type Letters interface {
-	// Along writes the letter that a step calls for, and counts the step as its signature.
-	// If it refuses because the letter is incomplete, the step is taken nevertheless.
+	// Along writes the official letter that goes with a step such as "accept". The user who takes the step counts as its signer.
+	// If Along refuses because the letter is incomplete, the step is taken nevertheless.
 	Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.StepInput) error
-	// Void revokes the letter of a step that will never take effect.
+	// Void revokes the official letter that was written for a command, such as "accept", that will never take effect.
 	Void(tx domain.Tx, id domain.HandoffID, act, why string) error
-	// Redact removes an erased person from the letters of a handoff.
+	// Redact removes a person's details from the letters of a transfer or referral, when that person's data is erased.
 	Redact(tx domain.Tx, id domain.HandoffID, redact func(texts ...*string) bool) error
 }
 
-// Reject closes a row whose command can never take effect, and undoes what was done at this node when it was queued.
-// It revokes the step's letter. For an offer, it also ends the handoff and thaws the case.
+// Reject gives up a queued command that can never take effect, and revokes the official letter that was written for it.
+// If the command was to start a transfer or referral, Reject also ends that and makes the case editable again.
 func (svc *Queue) Reject(tx domain.Tx, row Row, reason string) error {
 	if err := svc.Close(tx, row, Rejected, reason, 0); err != nil {
 		return err
@@ -225,25 +228,26 @@ func (svc *Queue) Reject(tx domain.Tx, row Row, reason string) error {
 	return svc.undoOffer(tx, row.Handoff, reason)
 }
 
-// undoOffer ends a handoff whose offer the ledger will never commit, and makes the case of a transfer editable again.
+// undoOffer ends a transfer or referral whose first command the ledger will never commit. It makes a transfer's case editable again.
 func (svc *Queue) undoOffer(tx domain.Tx, id domain.HandoffID, reason string) error {
 	rec, found, err := record.Load(tx, id)
 	if err != nil {
 		return err
 	}
 	if !found || rec.Stage != record.StageQueued {
-		// A handoff that has left the stage "queued" has ended already, or is in the ledger, whose events alone may end it.
+		// Past the stage "queued", a transfer or referral has either ended already or is in the ledger, whose events alone may end it.
 		return nil
 	}
 	rec.Stage = record.StageRejected
 	rec.Ended = svc.cfg.Records.Now()
 	rec.Reason = reason
 	if rec.Kind == referral.Transfer {
-		// A case that refuses the thaw is no longer frozen by this offer, so that refusal is ignored.
+		// Thaw refuses if this transfer no longer locks the case. There is then nothing to unlock, so that refusal is ignored.
 		if _, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !record.IsRefusal(err) {
 			return fmt.Errorf("thaw case %s: %w", rec.Case, err)
 		}
-		// The ledger may have refused the offer because another balai has the case. The case must then not stay editable.
+		// The ledger may have refused the transfer because another balai is responsible for the case.
+		// The case must then not stay editable, so it is checked against the ledger.
 		if err := svc.cfg.Realign(domain.UnguardedTx(tx), rec.Case); err != nil {
 			return err
 		}
@@ -251,7 +255,8 @@ func (svc *Queue) undoOffer(tx domain.Tx, id domain.HandoffID, reason string) er
 	return record.Put(tx, rec)
 }
 
-// QueueReceipt queues a "deliver" or "read" receipt for the other balai's latest message, unless the same one is already queued.
+// QueueReceipt queues a ledger command that confirms that the other balai's latest message was delivered or read.
+// It does nothing if the same confirmation is already queued.
 func (svc *Queue) QueueReceipt(tx domain.Tx, rec record.Record, act ledger.Act) error {
 	queued, err := PendingOf(tx, func(row Row) bool { return row.Handoff == rec.ID && row.Receipt && row.LedgerAct() == act })
 	if err != nil {
@@ -264,7 +269,7 @@ func (svc *Queue) QueueReceipt(tx domain.Tx, rec record.Record, act ledger.Act) 
 	return svc.Enqueue(tx, &row)
 }
 
-// TellRead queues the receipt that staff have read the other balai's latest message, unless the ledger already has it.
+// TellRead queues a ledger command that confirms that staff have read the other balai's latest message, unless the ledger has one.
 func (svc *Queue) TellRead(tx domain.Tx, rec record.Record) error {
 	handoff, isInLedger, err := svc.cfg.Replica.Handoff(rec.LedgerID())
 	if err != nil {
@@ -273,7 +278,7 @@ func (svc *Queue) TellRead(tx domain.Tx, rec record.Record) error {
 	if !isInLedger {
 		return nil
 	}
-	// The destination reads the offer. The source has something to read only once the destination has answered.
+	// The receiving balai confirms reading the offer of the case. The sending balai confirms reading the answer, once there is one.
 	needsReceipt := handoff.Read == 0
 	if rec.Box == referral.Out {
 		needsReceipt = handoff.SourceRead == 0 && handoff.Answered != 0

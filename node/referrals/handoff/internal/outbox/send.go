@@ -18,11 +18,11 @@ import (
 // maxParallelDestinations limits for how many other balai the outbox sends commands at the same time.
 const maxParallelDestinations = 8
 
-// Wake makes Run look for rows that are due. It does not block.
+// Wake makes Run look for queued commands that are due to be sent. It does not block.
 func (svc *Queue) Wake() { loop.Wake(svc.wake) }
 
-// Run sends the pending rows until ctx ends. It reads them from the store in every round, so after a restart it continues
-// with whatever was pending before. A value on ledgerNews retries the rows that a new event may have unblocked.
+// Run sends the queued commands to the ledger until ctx ends. It reads them from the database in every round, so after a restart it
+// continues with whatever was queued before. A value on ledgerNews retries the commands that a new ledger event may have unblocked.
 func (svc *Queue) Run(ctx context.Context, ledgerNews <-chan struct{}) {
 	for {
 		pause, err := svc.sendDue(ctx)
@@ -52,7 +52,6 @@ func (svc *Queue) HasPending() bool {
 	return len(rows) > 0
 }
 
-// pending returns the rows in the state Pending, oldest first.
 func (svc *Queue) pending() (rows []Row, err error) {
 	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
 		rows, err = PendingOf(tx, func(row Row) bool { return row.State == Pending })
@@ -61,9 +60,10 @@ func (svc *Queue) pending() (rows []Row, err error) {
 	return rows, err
 }
 
-// sendDue tries once each row that is due, and returns how long Run may sleep until the next one is due.
+// sendDue tries once each queued command that is due, and returns how long Run may sleep until the next one is due.
 func (svc *Queue) sendDue(ctx context.Context) (time.Duration, error) {
-	// Nothing is sent while this node's copy of the ledger cannot be trusted, because the rows may be out of date.
+	// Nothing is sent while this node's copy of the ledger contradicts the events applied so far, or is catching up after
+	// a restore from backup, because the queued commands may be out of date.
 	if svc.cfg.Replica.Diverged.Load() || svc.cfg.Replica.Restored.Load() {
 		return svc.cfg.Poll, nil
 	}
@@ -79,8 +79,8 @@ func (svc *Queue) sendDue(ctx context.Context) (time.Duration, error) {
 	return svc.untilNextTry(svc.firstOfEachHandoff(rows)), nil
 }
 
-// firstOfEachHandoff returns the one row of each handoff that may be sent now, so that its steps reach the ledger in order.
-// The commands about this balai itself, such as a key rotation, name no handoff and so form one more sequence.
+// firstOfEachHandoff returns the one queued command of each transfer or referral that may be sent now, so that its commands reach the
+// ledger in order. Commands that belong to no transfer or referral, such as key rotations, form one more sequence.
 func (svc *Queue) firstOfEachHandoff(rows []Row) []Row {
 	var first []Row
 	indexOf := map[domain.HandoffID]int{}
@@ -96,18 +96,18 @@ func (svc *Queue) firstOfEachHandoff(rows []Row) []Row {
 	return first
 }
 
-// overtakes reports whether a later row of a handoff is sent before an earlier one.
+// overtakes reports whether a later command of a transfer or referral is sent before an earlier one that is still queued.
 func (svc *Queue) overtakes(later, earlier Row) bool {
-	// A withdrawal does not wait for its offer. It voids the offer whether or not the ledger has already received that.
+	// A withdrawal does not wait for the command that offers the case. If it reaches the ledger first, the ledger refuses the offer.
 	if later.LedgerAct() == ledger.Withdraw && earlier.Offer != nil {
 		return true
 	}
-	// A step that takes the handoff back does not wait behind one that is held until the other balai upgrades.
+	// A withdrawal or cancellation does not wait behind a command that is held until the other balai upgrades its software.
 	return TakesBack(later.LedgerAct()) && svc.checkRelease(earlier) != nil
 }
 
-// tryAll tries the rows that are due, and returns when all tries have ended.
-// The rows for one destination go one after another, and different destinations are served in parallel.
+// tryAll sends the queued commands that are due, and returns when all tries have ended.
+// Commands that concern the same other balai go one after another, and those for different balai go in parallel.
 func (svc *Queue) tryAll(ctx context.Context, byDestination map[domain.BalaiCode][]Row) {
 	slots := make(chan struct{}, maxParallelDestinations)
 	var senders sync.WaitGroup
@@ -147,15 +147,15 @@ func (svc *Queue) try(ctx context.Context, row Row) {
 		svc.handleRefusal(ctx, signed, result.Refused)
 		return
 	}
-	// The ledger has committed the command. The stored row stays pending until the pull applies the event and closes the row
-	// in the same transaction. If the node crashes before that, the command is merely sent once more.
+	// The ledger has committed the command. Its row stays pending in the database until this node applies the resulting ledger event.
+	// If the node crashes before that, it merely sends the command again, and the ledger ignores the repetition.
 	svc.markCommitted(signed)
 }
 
 // propose sends the signed bytes of a row to the ledger, and waits a limited time for its answer.
 func (svc *Queue) propose(ctx context.Context, row Row) (ledger.Result, error) {
 	if row.LedgerAct() == ledger.Accept {
-		// The case file is downloaded right after an acceptance, so the connection is set up while the ledger commits.
+		// After accepting a transfer, this node downloads the case file, so it dials the other balai while the ledger commits.
 		svc.cfg.Preconnect(row.To)
 	}
 	svc.cfg.FailPoint("outbox.before-send")
@@ -170,7 +170,7 @@ func (svc *Queue) propose(ctx context.Context, row Row) (ledger.Result, error) {
 	return result, err
 }
 
-// These errors of sealAndSign say why a row cannot be sent now. handleUnsent decides what becomes of the row.
+// These errors of sealAndSign say why a queued command cannot be sent now. handleUnsent decides whether it waits or is given up.
 var (
 	errFileNotHere   = errors.New("handoff: the packet is not here")
 	errPersonObjects = errors.New("handoff: the person's consent or restriction forbids the step")
@@ -178,11 +178,11 @@ var (
 	errRowChanged    = errors.New("handoff: the outbox row has changed")
 )
 
-// sealAndSign returns the row with the signed bytes of its command. It stores new bytes durably before it returns them.
-// So a row without bytes was certainly never sent, and a row with bytes is sent again unchanged, even after a crash.
+// sealAndSign encrypts the payload of a queued command and signs the command. It stores the signed bytes durably before it returns them.
+// So a row without bytes has nothing under way to the ledger, and a row with bytes is sent again unchanged, even after a crash.
 func (svc *Queue) sealAndSign(ctx context.Context, row Row) (Row, error) {
-	// A signed step may already be in the ledger, and later steps wait behind it, so it is sent again without any check.
-	// A signed offer is checked again, because the person may have objected since, and a withdrawal can overtake it.
+	// A signed command may already be in the ledger, and later ones wait behind it, so it is sent again without any check.
+	// Only the offer of a case is checked again: the person may have withdrawn consent, and holding it back blocks no withdrawal.
 	if row.IsSigned() && row.Offer == nil {
 		return row, nil
 	}
@@ -215,15 +215,15 @@ func (svc *Queue) sealAndSign(ctx context.Context, row Row) (Row, error) {
 	return row, err
 }
 
-// stepContent is the message that goes with a step, and the proof that the step may be sent to the other balai now.
+// stepContent is the staff's message that goes with a command, and the proof that the person's data may go to the other balai now.
 type stepContent struct {
 	message record.Message
 	permit  disclosure.DisclosurePermit
 }
 
-// checkAndLoadContent checks that the step in a row may be sent now, and returns its content.
+// checkAndLoadContent checks that a queued command may be sent now, and returns the message that goes with it.
 func (svc *Queue) checkAndLoadContent(tx domain.Tx, row Row) (stepContent, error) {
-	// Receipts and commands about this balai itself say nothing of a person, so they need no permit.
+	// Automatic commands, such as delivery confirmations and key rotations, hold no personal data, so no consent is checked.
 	if !row.isStepOfStaff() {
 		return stepContent{}, nil
 	}
@@ -246,7 +246,7 @@ func (svc *Queue) checkAndLoadContent(tx domain.Tx, row Row) (stepContent, error
 	return stepContent{message: message, permit: permit}, err
 }
 
-// hasCaseFile reports whether the case file of a transfer is known to have arrived and passed its checks.
+// hasCaseFile reports whether the case file of a transfer is known to have been downloaded and verified.
 func hasCaseFile(tx domain.Tx, id domain.HandoffID) bool {
 	rec, err := record.Need(tx, id)
 	if err != nil {
@@ -255,8 +255,8 @@ func hasCaseFile(tx domain.Tx, id domain.HandoffID) bool {
 	return rec.Packet == record.PacketHere
 }
 
-// storeSigned stores a row with its newly signed bytes. It fails if the stored row was closed or signed in the meantime,
-// for example because staff withdrew the offer. The new bytes must then never be sent.
+// storeSigned stores a queued command with its newly signed bytes. It fails if the stored row was given up or signed in the meantime, for
+// example because staff withdrew the transfer. The new bytes must then never be sent.
 func storeSigned(tx domain.Tx, row Row) error {
 	current, isOpen, err := Load(tx, row.ID)
 	if err != nil {
@@ -272,7 +272,7 @@ func storeSigned(tx domain.Tx, row Row) error {
 	if row.Offer == nil {
 		return nil
 	}
-	// The record of the handoff keeps the id of the destination's key that the offer names.
+	// The local record keeps the id of the other balai's key with which the case summary was encrypted.
 	rec, err := record.Need(tx, row.Handoff)
 	if err != nil {
 		return err
@@ -281,7 +281,7 @@ func storeSigned(tx domain.Tx, row Row) error {
 	return record.Put(tx, rec)
 }
 
-// handleUnsent decides what becomes of a row for which sealAndSign has returned an error.
+// handleUnsent decides whether a queued command waits or is given up, after it could not be checked, encrypted or signed.
 func (svc *Queue) handleUnsent(ctx context.Context, row Row, err error) {
 	switch {
 	case errors.Is(err, errFileNotHere):
@@ -295,14 +295,16 @@ func (svc *Queue) handleUnsent(ctx context.Context, row Row, err error) {
 	}
 }
 
-// handleObjection handles a step that the person has forbidden since it was queued, by withdrawing consent or by a restriction.
+// handleObjection handles a queued command that the person has since forbidden, by withdrawing consent or by
+// restricting the use of their data.
 func (svc *Queue) handleObjection(ctx context.Context, row Row) {
-	// An offer, or an answer to a question about it, stays queued. It is either withdrawn, or sent after a new consent.
+	// The offer of a case, or a reply to the other balai's question about it, stays queued until the offer is
+	// withdrawn or the person consents again.
 	if row.Offer != nil || row.LedgerAct() == ledger.Answer {
 		svc.hold(row, delay{reason: personObjects})
 		return
 	}
-	// Any other step is rejected, because it would block all later steps of its handoff.
+	// Any other forbidden command is given up, because it would block all later commands of its transfer or referral.
 	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		_, isOpen, err := Load(tx, row.ID)
 		if err != nil {
@@ -313,6 +315,6 @@ func (svc *Queue) handleObjection(ctx context.Context, row Row) {
 		}
 		return svc.RejectAndNotify(tx, row, "the person asked to restrict the use of their data; ask the head")
 	})
-	// If the rejection could not be stored, the row is still pending and is looked at again after a backoff.
+	// If giving up the command could not be stored, the command is still queued and is looked at again after a backoff.
 	svc.backOffAfterError(row, errors.Join(errRowChanged, err))
 }

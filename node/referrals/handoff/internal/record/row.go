@@ -15,100 +15,105 @@ import (
 
 // These are the values of Handoff.Packet, which says where the case file of a transfer is.
 const (
-	PacketNone     = "none"     // There is no file to send or fetch, for example before the acceptance at the destination.
-	PacketSealed   = "sealed"   // The source has packed the file, and the destination can fetch it after accepting.
-	PacketFetching = "fetching" // The destination is downloading the file.
-	PacketHere     = "here"     // The destination has the whole file, and has checked it against the offer.
-	PacketGone     = "gone"     // The packet was deleted, because its retention ended or its person was erased.
-	PacketLost     = "lost"     // The packet was lost with the disk of the source.
+	PacketNone     = "none"     // There is no case file to send or download, for example before the transfer is accepted.
+	PacketSealed   = "sealed"   // The sending balai has exported the case file, which the other may download after accepting.
+	PacketFetching = "fetching" // The receiving balai is downloading the case file.
+	PacketHere     = "here"     // The receiving balai has the whole case file, and has verified its digest.
+	PacketGone     = "gone"     // The exported case file was deleted, because it expired or the person's data was erased.
+	PacketLost     = "lost"     // The exported case file was lost with the disk of the sending balai.
 )
 
-// These are the stages of a handoff that the ledger does not have. All other stages are those of ledger.Stage.
+// These are the stages of a transfer or referral that never reached the ledger, or has not yet. All others are those of ledger.Stage.
 const (
-	StageQueued   = "queued"   // The offer waits in the outbox.
-	StageRejected = "rejected" // The offer will never be committed: the ledger refused it, or it was withdrawn unsent.
+	StageQueued   = "queued"   // The command that offers the case is queued, and is not yet known to be in the ledger.
+	StageRejected = "rejected" // The ledger refused the command that offers the case, or staff withdrew it before it was sent.
 )
 
-// These are the values of Record.Follow, which says whether the other balai's last entries of an ended transfer have arrived.
+// These are the values of Record.Follow. After a transfer ends, a node downloads the last entries that the other balai added to the case.
+// Follow says whether that download is still needed or is done.
 const (
 	FollowWanted = referral.AddendaWanted
 	FollowHere   = "here"
 )
 
-// A Record is a handoff as the table Handoffs stores it. It embeds the part that other packages read, and adds
-// what only package handoff needs. The summary and the messages are stored apart, in the Correspondence.
+// A Record is this node's database row for one transfer or referral. It embeds the fields that other packages read, and adds those that
+// only package handoff needs. The case summary and the staff's messages are stored apart, in a Correspondence.
 type Record struct {
 	referral.Stored
-	// Head is the hash of the handoff's latest step that this node has pulled. The next step names it as its predecessor.
+	// Head is the hash of the latest step, such as "accept", that this node has applied from the ledger.
+	// The next command names it, so that the ledger can refuse a command that is based on an outdated state.
 	Head ledger.Hash `json:"head"`
-	// Last is the act of the handoff's latest step, such as "accept".
+	// Last is the name of the latest step of the transfer or referral, such as "accept".
 	Last string `json:"lastBy,omitempty"`
-	// Content is the digest of the unencrypted packet, as the offer names it. The destination checks its download against it.
+	// Content is the digest of the exported case file, as the ledger stores it. The receiving balai checks its download against it.
 	Content ledger.Hash `json:"content"`
-	// Packed says where the source has stored the packet that it offered.
+	// Packed says where on disk the sending balai has stored the exported case file.
 	Packed *packet.Info `json:"packed,omitempty"`
-	// Docs lists, at the source, the documents of the offered packet. It is nil if they are not known.
+	// Docs lists, at the sending balai, the documents that are attached to the exported case file. It is nil if they are not known.
 	Docs []domain.DocumentID `json:"docs"`
-	// FrozenRevision is the revision that the case had when the source froze it, or when the destination stored its file.
+	// FrozenRevision is the revision that the case had when the sending balai locked it, or when the receiving balai stored it.
 	// A different revision means that staff have added entries since, which the other balai needs.
 	FrozenRevision uint64 `json:"frozen,omitempty"`
-	// RebuiltFromLedger is true if the source lost this record, for example in a restore, and made it again from the ledger.
+	// RebuiltFromLedger is true if the sending balai lost this record, for example in a restore, and made it again from the ledger.
 	RebuiltFromLedger bool `json:"forgot,omitempty"`
-	// SealKey is the id of the destination's key to which the offer was sealed.
+	// SealKey is the id of the receiving balai's public key with which the case summary was encrypted.
 	SealKey ledger.KeyID `json:"sealKey"`
-	// Accepted is true once the destination has accepted the transfer, however it ended. The destination may then hold a copy.
+	// Accepted is true once the receiving balai has accepted the transfer, however it ended. That balai may then hold a copy of the case.
 	Accepted bool `json:"accepted,omitempty"`
-	// NewCaseID is the local id that the destination has reserved for an arriving case that it does not have yet.
+	// NewCaseID is the local id that the receiving balai has reserved for the case before storing its downloaded file.
 	NewCaseID domain.CaseID `json:"arrives,omitempty"`
-	// Ready holds the files that were sealed for the other balai, by the name of their part, so that a download can resume.
+	// Ready holds the files that were encrypted for the other balai to download, keyed by their kind, such as packet.PartCopy.
+	// They are kept because an interrupted download can resume only with the same bytes.
 	Ready map[string]packet.SealedFile `json:"ready,omitempty"`
-	// Basis is the legal basis on which the source sends the person's data, such as their consent.
+	// Basis is the legal basis on which the sending balai shares the person's data, such as their consent.
 	Basis domain.Basis `json:"basis,omitempty"`
-	// Erased is true if the person of this handoff was erased at this balai.
+	// Erased is true if this balai has erased the data of the person whom the transfer or referral is about.
 	Erased bool `json:"erased,omitempty"`
-	// Outdated is true if a packed or sealed file may hold an entry that staff have retracted since.
+	// Outdated is true if a case file that was exported for this transfer may hold an entry that staff have retracted since.
 	Outdated bool `json:"outdated,omitempty"`
-	// Salt is mixed into the pseudonyms of staff in the ledger, so that they differ from handoff to handoff.
+	// Salt is hashed into the pseudonyms under which the ledger shows staff, so that a user has a different one in each transfer.
 	Salt string `json:"salt"`
 
-	// Fetched is the size in bytes of the sealed packet that the destination has downloaded.
+	// Fetched is the size in bytes of the encrypted case file that the receiving balai has downloaded.
 	Fetched int64 `json:"fetched,omitempty"`
 
-	// UndeliveredSince is when it became known that this balai's newest note did not reach the other one. Staff must then phone.
+	// UndeliveredSince is when this node learned that its newest direct message did not reach the other balai. Staff must then phone.
 	UndeliveredSince time.Time `json:"unheard,omitzero"`
-	// Withheld is when the lead of the case was asked to phone the other balai about entries that do not reach it.
+	// Withheld is when the case's lead worker was asked to phone the other balai, because new entries of the case do not reach it.
 	Withheld time.Time `json:"withheld,omitzero"`
-	// Settled is true once the other balai has confirmed all entries that were written until the transfer ended.
+	// Settled is true once the other balai has confirmed that it has all entries that were added to the case until the transfer ended.
 	Settled bool `json:"settled,omitempty"`
-	// WithheldFrom is the balai to phone, if entries are held back until that balai upgrades.
+	// WithheldFrom is the balai to phone, if new entries of the case are not sent to it until it upgrades its software.
 	WithheldFrom domain.BalaiCode `json:"withheldFrom,omitempty"`
 
 	Journey Journey `json:"journey,omitzero"`
 
-	// BackAtSender was written by releases 0.8 and 0.9. It is true if the source recorded the return whose time is in Returned.
+	// BackAtSender was written by versions 0.8 and 0.9.
+	// It is true if it was the sending balai that recorded the person's return to it, at the time in Returned.
 	BackAtSender bool `json:"backAtSender,omitempty"`
 
-	// Nurses lists who cared for the person at the source when a handover overruled the note that the person was back there.
-	// They are stored so that they can be told, because a dormitory's nurses leave the case team when the bed is freed.
+	// Nurses lists the nurses who had the person down as back at the sending balai when the other balai completed the transfer.
+	// They are stored so that they can still be told, because they lose their link to the case when the person's bed is freed.
 	Nurses []domain.UserID `json:"nurses,omitempty"`
 
-	// Stop is the latest obstacle to sending, such as a withdrawn consent, to which this node has reacted.
+	// Stop is the latest reason not to send the person's data, such as a withdrawn consent, to which this node has reacted.
 	Stop disclosure.Obstacle `json:"stop,omitempty"`
-	// StopAt is the Position of the handoff when the source reacted to Stop. After a further step, it reacts again.
+	// StopAt is how far the transfer had come (see Position) when this node last reacted to a reason not to send the person's data.
+	// Once the transfer has come further, the node reacts again.
 	StopAt string `json:"stopAt,omitempty"`
-	// HiddenAt lists the balai that were asked to hide their copy of the case.
+	// HiddenAt lists the balai that were asked to make their copy of the case confidential.
 	HiddenAt []domain.BalaiCode `json:"hiddenAt,omitempty"`
-	// HideFailed is true if one of the balai in HiddenAt has not hidden its copy.
+	// HideFailed is true if a balai that was asked to make its copy of the case confidential has not done so.
 	HideFailed bool `json:"hideFailed,omitempty"`
 }
 
-// LedgerID returns the id of the handoff in the ledger's type.
+// LedgerID returns the record's id as a ledger.ID.
 func (r Record) LedgerID() ledger.ID {
 	id, _ := ledger.ParseID(string(r.ID)) // The id was valid when the record was made, so parsing cannot fail.
 	return id
 }
 
-// Other returns the balai at the other end of the handoff.
+// Other returns the other balai of the transfer or referral: the sender if this balai receives, and the receiver if it sends.
 func (r Record) Other() domain.BalaiCode {
 	if r.Box == referral.In {
 		return r.From
@@ -116,7 +121,7 @@ func (r Record) Other() domain.BalaiCode {
 	return r.To
 }
 
-// AsLedger returns the handoff with the fields that the ledger's table of moves needs to say which steps are legal.
+// AsLedger converts the record to a ledger.Handoff, with only the fields that decide which steps, such as "accept", are legal now.
 func (r Record) AsLedger() ledger.Handoff {
 	stage, _ := ledger.ParseStage(r.Stage)
 	return ledger.Handoff{
@@ -128,8 +133,8 @@ func (r Record) AsLedger() ledger.Handoff {
 	}
 }
 
-// HasEnded reports whether the handoff is over for this balai: the ledger has ended it, its offer was rejected,
-// or staff have laid it aside.
+// HasEnded reports whether the transfer or referral is over for this balai: the ledger has ended it, it will never reach the
+// ledger, or staff have shelved it.
 func (r Record) HasEnded() bool {
 	if r.Stage == StageRejected || !r.Aside.IsZero() {
 		return true
@@ -138,10 +143,10 @@ func (r Record) HasEnded() bool {
 	return isLedgerStage && stage.Ended()
 }
 
-// IsLeaving reports whether this balai is the source of the handoff, and the handoff has not ended.
+// IsLeaving reports whether this balai started the transfer or referral, and it has not ended.
 func (r Record) IsLeaving() bool { return r.Box == referral.Out && !r.HasEnded() }
 
-// KindOf converts the kind of a handoff to the ledger's type.
+// KindOf converts the kind of a handoff, transfer or referral, to the ledger's type.
 func KindOf(kind referral.HandoffKind) ledger.HandoffKind {
 	if kind == referral.Referral {
 		return ledger.Referral
@@ -149,7 +154,7 @@ func KindOf(kind referral.HandoffKind) ledger.HandoffKind {
 	return ledger.Transfer
 }
 
-// KindFromLedger converts the kind of a handoff from the ledger's type.
+// KindFromLedger converts the kind of a handoff, transfer or referral, from the ledger's type.
 func KindFromLedger(kind ledger.HandoffKind) referral.HandoffKind {
 	if kind == ledger.Referral {
 		return referral.Referral
@@ -165,7 +170,7 @@ func WallTime(t ledger.Time) time.Time {
 	return t.Time()
 }
 
-// Load returns the record of a handoff. A missing record is no error, and found is then false.
+// Load returns the record of a transfer or referral. A missing record is no error, and found is then false.
 func Load(tx domain.Tx, id domain.HandoffID) (rec Record, found bool, err error) {
 	found, err = tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec)
 	if err != nil {
@@ -174,7 +179,7 @@ func Load(tx domain.Tx, id domain.HandoffID) (rec Record, found bool, err error)
 	return rec, found, nil
 }
 
-// Need returns the record of a handoff that must exist. The error is ErrNoHandoff if it does not.
+// Need returns the record of a transfer or referral that must exist. The error is ErrNoHandoff if it does not.
 func Need(tx domain.Tx, id domain.HandoffID) (Record, error) {
 	rec, found, err := Load(tx, id)
 	if err != nil {
@@ -186,23 +191,24 @@ func Need(tx domain.Tx, id domain.HandoffID) (Record, error) {
 	return rec, nil
 }
 
-// Put stores the record of a handoff.
+// Put stores the record of a transfer or referral.
 func Put(tx domain.Tx, rec Record) error {
-	// What staff wrote about the person belongs in the Correspondence, which is erased with the case. The record outlives that.
+	// Texts about the person are left out, because this row is kept after the person's data is erased.
+	// They are stored in a Correspondence, which is erased with the case.
 	rec.Talk, rec.Summary, rec.Notes = nil, nil, nil
-	// What a user may do with the handoff is worked out for each reader, and is never stored.
+	// The lists of what a user may do next are computed for each user, and are never stored.
 	rec.Actions, rec.Prepares, rec.MayNote = nil, nil, nil
 	return tx.Put(table.Handoffs, domain.NodeOwner, string(rec.ID), rec)
 }
 
-// MarkErased stores that the person of a handoff was erased, and removes the times of their journey from the record.
+// MarkErased marks a record after its person's data was erased, and removes from it the times at which the person travelled.
 func MarkErased(tx domain.Tx, rec Record) error {
 	rec.Erased = true
 	rec.ClearNoteTimes()
 	return Put(tx, rec)
 }
 
-// Each calls visit for every handoff in the order of their ids, until visit returns false or an error.
+// Each calls visit for every transfer and referral in the order of their ids, until visit returns false or an error.
 func Each(tx domain.Tx, visit func(Record) (bool, error)) error {
 	return tx.Each(table.Handoffs, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
 		var rec Record
@@ -213,7 +219,7 @@ func Each(tx domain.Tx, visit func(Record) (bool, error)) error {
 	})
 }
 
-// Where returns the handoffs for which want is true. It reads every handoff of this node.
+// Where returns the transfers and referrals for which want is true. It scans all that this node has stored.
 func Where(tx domain.Tx, want func(Record) bool) (list []Record, err error) {
 	err = Each(tx, func(rec Record) (bool, error) {
 		if want(rec) {
@@ -232,7 +238,8 @@ func EachCase(tx domain.Tx, visit func(domain.Case)) error {
 	})
 }
 
-// CheckNotSentOn refuses to send the person of a handoff on to another balai, if an onward transfer is under way or has succeeded.
+// CheckNotSentOn returns a Conflict error if rec already has a follow-up transfer of the same person that is under way or has succeeded,
+// so that the person is not sent to a further balai twice.
 func CheckNotSentOn(tx domain.Tx, rec Record) error {
 	if rec.Next == "" {
 		return nil
@@ -247,18 +254,19 @@ func CheckNotSentOn(tx domain.Tx, rec Record) error {
 	return nil
 }
 
-// LateAddenda records that this node holds entries of a case that has left, as the table LateAddenda stores it.
+// LateAddenda is a database row that says that this node holds entries for a case that another balai is now responsible for.
 //
-// Staff may write such entries during a transfer, or while this node does not know that the case has left. They must reach
-// the balai that has the case now, however often it has moved. So this node notifies the balai that the ledger names.
-// That balai fetches the entries, and passes them on in the same way if the case has left it too.
+// Staff may add entries to a case during its transfer, or before this node learns that the case has left. Those must reach the balai that
+// has the case now, however often it was transferred. So this node notifies the balai that the ledger names. That balai downloads the
+// entries, and passes them on in the same way if the case has left it too.
 type LateAddenda struct {
 	Case domain.CaseID `json:"case"`
 	// Handoff is a transfer of the case in which this balai took part. It proves to the recipient that this balai had the case.
 	Handoff domain.HandoffID `json:"handoff"`
-	// Since is the time from which entries are sent, if this node does not know which ones were in the packet. See caseload.Owed.
+	// Since is the time from which the case's entries are sent, if this node does not know which of them the other balai already got with
+	// the case file. See caseload.Owed.
 	Since time.Time `json:"since,omitzero"`
-	// To is the balai that knows of the entries. It is empty while the responsible balai has yet to be told.
+	// To is the balai that has been told of the entries. It is empty while the balai that has the case has yet to be told.
 	To domain.BalaiCode `json:"to,omitempty"`
 	At time.Time        `json:"at"`
 }
@@ -277,13 +285,13 @@ func TransferOf(tx domain.Tx, c domain.Case) (transfer Record, found bool, err e
 	return latestTransferOf(tx, c.Handle)
 }
 
-// latestTransferOf searches all handoffs for the latest transfer in which this balai held the file of a case.
-// The search is needed only after a restore or a reassignment, when the case may name an outdated transfer or none.
+// latestTransferOf searches all records for the latest transfer in which this balai held the file of a case. The search is needed only
+// after a restore from backup, or if the case changed its balai without a transfer. The case may then name an outdated transfer or none.
 func latestTransferOf(tx domain.Tx, handle string) (latest Record, found bool, err error) {
 	err = Each(tx, func(rec Record) (bool, error) {
 		isTransferOfCase := rec.Handle == handle && rec.Kind == referral.Transfer
 		heldFile := rec.Box == referral.Out || rec.Accepted
-		// An offer that the ledger has not committed has the event number 0, so it is never chosen.
+		// A transfer that never reached the ledger has the event number 0, so it is never chosen.
 		if isTransferOfCase && heldFile && rec.Event > latest.Event {
 			latest = rec
 			found = true

@@ -21,15 +21,15 @@ import (
 )
 
 const (
-	// maxPullWait is how long WaitUntilPulled delays a step at most.
+	// maxPullWait is the longest time for which WaitUntilPulled delays a user's request.
 	maxPullWait = 3 * time.Second
-	// pullCheckInterval is how often WaitUntilPulled checks whether the pull has caught up.
+	// pullCheckInterval is how often WaitUntilPulled checks whether this node has applied the ledger's newest events.
 	pullCheckInterval = 20 * time.Millisecond
 )
 
-// WaitUntilPulled waits until the record of a handoff includes every step that this node's copy of the ledger has.
-// An event reaches that copy a moment before the pull applies it, and a step taken in between would be based on an outdated
-// record. The wait is short, and giving up is no error, because the ledger itself refuses a step that is outdated.
+// WaitUntilPulled waits until the local record of a transfer or referral includes every event in this node's copy of the ledger.
+// An event is applied a moment after it reaches that copy, and a user's command in between would be based on an outdated record.
+// The wait is short, and giving up is no error, because the ledger itself refuses a command that is outdated.
 func (svc *Service) WaitUntilPulled(ctx context.Context, id domain.HandoffID) error {
 	limited, cancel := context.WithTimeout(ctx, maxPullWait)
 	defer cancel()
@@ -47,7 +47,7 @@ func (svc *Service) WaitUntilPulled(ctx context.Context, id domain.HandoffID) er
 	}
 }
 
-// isPullAboutToChange reports whether the ledger has a step that a record lacks, and the pull can be expected to apply it soon.
+// isPullAboutToChange reports whether the ledger has an event that rec lacks, and that this node can be expected to apply soon.
 func (svc *Service) isPullAboutToChange(rec record.Record) bool {
 	inLedger, _, err := svc.cfg.Replica.Handoff(rec.LedgerID())
 	if err != nil {
@@ -56,22 +56,22 @@ func (svc *Service) isPullAboutToChange(rec record.Record) bool {
 	return inLedger.Head != rec.Head && svc.cfg.Replica.Writable() == nil
 }
 
-// A request is one step that a user wants to take, with what they have entered for it.
+// A request is one step of a transfer or referral, such as "accept", that a user wants to take, with what they have entered for it.
 type request struct {
 	by    domain.Actor
 	rec   record.Record
 	act   ledger.Act
 	input referral.StepInput
-	// together holds the steps that the user takes for relatives at the same time. It is nil for a single step.
+	// together holds the steps that the user takes at the same time in the transfers of the person's relatives. It is nil if none.
 	together families.PlannedActs
 }
 
-// checkInput returns an Invalid error that names every field of the input that does not fit the step.
+// checkInput returns an Invalid error that names every field that the user has filled in wrongly for the requested step.
 func (req request) checkInput() error {
 	return domain.JoinFieldErrors(req.input.Check(req.act.String(), req.rec.Handoff)...)
 }
 
-// newRow returns the outbox row of the step, still without its body.
+// newRow returns the outbox row that queues the user's request for the ledger, still without the command's body.
 func (req request) newRow() outbox.Row {
 	return outbox.Row{
 		Queued: referral.Queued{Handoff: req.rec.ID, Act: req.act.String(), To: req.rec.Other()},
@@ -83,13 +83,14 @@ func (req request) newRow() outbox.Row {
 	}
 }
 
-// QueueAct checks that a step of a handoff is possible now, and writes it to the outbox. The caller has checked the user's right.
+// QueueAct checks that a step of a transfer or referral, such as "accept", is possible now, and queues its command for the ledger.
+// The caller has checked the user's right.
 func (svc *Service) QueueAct(tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.StepInput) error {
 	return svc.QueueActWith(tx, by, rec, act, input, nil)
 }
 
-// QueueActWith is QueueAct for a step that is taken together with steps for relatives.
-// Those count in the check whether the step parts a child from their carer.
+// QueueActWith is QueueAct for a user who decides on the transfers of several relatives at once.
+// The decisions for the relatives count in the check whether this one separates a child from their carer.
 func (svc *Service) QueueActWith(
 	tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.StepInput, together families.PlannedActs,
 ) error {
@@ -99,7 +100,8 @@ func (svc *Service) QueueActWith(
 		return err
 	}
 
-	// Three rare steps would fail the ordinary checks below although they are allowed, so they are handled first.
+	// Three rare requests are allowed but would fail the ordinary checks below, so they come first: a second departure of the person,
+	// repeating a command that was restored from a backup, and withdrawing an offer that is not yet in the ledger.
 	if act == ledger.Depart && rec.DepartsByNote() {
 		return svc.departAgain(tx, req)
 	}
@@ -127,7 +129,8 @@ func (svc *Service) QueueActWith(
 	return svc.queueStep(tx, req)
 }
 
-// checkMayFollow refuses a step while an earlier one of its handoff waits in the outbox, unless the new step takes the handoff back.
+// checkMayFollow refuses a new command while an earlier one of the same transfer or referral is still queued for the ledger, unless the
+// new one withdraws or cancels it.
 func checkMayFollow(queued outbox.Row, act ledger.Act) error {
 	if queued.LedgerAct() == act {
 		return domain.Conflict.Because("this is on its way to the ledger already")
@@ -138,7 +141,7 @@ func checkMayFollow(queued outbox.Row, act ledger.Act) error {
 	return nil
 }
 
-// checkStep refuses a step that is not possible at the handoff's current stage, or whose input is not valid.
+// checkStep refuses a step, such as "accept", that is not possible at the transfer's or referral's current stage, or has invalid input.
 func (svc *Service) checkStep(req request) error {
 	if req.act == ledger.Receive && req.rec.Packet == record.PacketLost {
 		return record.ErrLostThere
@@ -150,9 +153,9 @@ func (svc *Service) checkStep(req request) error {
 	return req.checkInput()
 }
 
-// dropIfBlocking rejects an unsent step that could wait for ever, so that the step that takes the handoff back can be sent.
+// dropIfBlocking gives up an unsent command that could stay queued for ever, so that a withdrawal or cancellation behind it can be sent.
 func (svc *Service) dropIfBlocking(tx domain.Tx, queued outbox.Row) error {
-	// A restored node cannot know whether it sent the step before it lost its disk.
+	// A node that was restored from a backup cannot know whether it sent the command after the backup was made.
 	// The outbox's DropTakenBack decides that once the node has caught up with the ledger.
 	if !queued.MayWaitForEver() || svc.cfg.Replica.Restored.Load() {
 		return nil
@@ -160,8 +163,8 @@ func (svc *Service) dropIfBlocking(tx domain.Tx, queued outbox.Row) error {
 	return svc.cfg.Outbox.Reject(tx, queued, "taken back before it was sent")
 }
 
-// queueStep writes a checked step and its message to the outbox. The step may wait days for the ledger,
-// so the worker, the departure and the arrival that it names are stored at once.
+// queueStep queues the ledger command of a checked request, with its message. The command may wait days for the network, so what it says
+// about the assigned worker and the person's departure or arrival is stored locally at once.
 func (svc *Service) queueStep(tx domain.Tx, req request) error {
 	if req.input.Worker != "" {
 		if err := svc.assignWorker(tx, req.by, req.rec, req.input.Worker); err != nil {
@@ -177,7 +180,7 @@ func (svc *Service) queueStep(tx domain.Tx, req request) error {
 	if err != nil {
 		return err
 	}
-	// When two balai merge, only the files move, so no arrival of a person is recorded.
+	// When two balai merge, only the case files are transferred and nobody travels, so no arrival is recorded.
 	if req.act == ledger.Receive && !req.rec.Merger {
 		if err := svc.recordArrival(tx, req.rec.ID, message); err != nil {
 			return err
@@ -198,8 +201,8 @@ func (svc *Service) queueStep(tx domain.Tx, req request) error {
 	return svc.cfg.Outbox.PutMessage(tx, row, message)
 }
 
-// assignWorker stores who will look after the person at this balai, and makes them the lead of the case if it has arrived.
-// Otherwise package inbound makes them the lead when it stores the case file.
+// assignWorker stores which staff member will look after the person at this balai, and makes them the lead worker of the case.
+// If the case file is not here yet, package inbound does the latter when it stores the file.
 func (svc *Service) assignWorker(tx domain.Tx, by domain.Actor, rec record.Record, worker domain.UserID) error {
 	_, faults, err := domain.MayWork(tx, "worker", worker, true)
 	if err != nil {
@@ -219,7 +222,8 @@ func (svc *Service) assignWorker(tx domain.Tx, by domain.Actor, rec record.Recor
 	if err != nil {
 		return err
 	}
-	// A handed-over case is only the stub of a person who is coming back. It gets its lead when the new file has arrived.
+	// A case in the state HandedOver is the read-only copy from the person's earlier stay here.
+	// The worker is assigned to it only when the new case file has arrived.
 	if localCase.Lead == worker || localCase.State == domain.HandedOver {
 		return nil
 	}
@@ -229,8 +233,8 @@ func (svc *Service) assignWorker(tx domain.Tx, by domain.Actor, rec record.Recor
 	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
 }
 
-// messageOf returns the message that is sealed and sent with a step. It checks the day that the user has entered,
-// and asks for a reason if the step parts a child from their carer.
+// messageOf returns the message for the other balai that is encrypted and sent with a command.
+// It checks the day that the user has entered, and demands a reason if the command separates a child from their carer.
 func (svc *Service) messageOf(tx domain.Tx, req request) (record.Message, error) {
 	message := record.NewMessage(req.act.String(), strings.TrimSpace(req.input.Text), req.input.Form)
 	day, err := svc.dayOfMove(req, message)
@@ -238,7 +242,8 @@ func (svc *Service) messageOf(tx domain.Tx, req request) (record.Message, error)
 		return message, err
 	}
 	message.Day = day
-	// A move that is dated before the previous step of the journey is probably a mistake, so the user must confirm it.
+	// A departure or arrival that is dated before the previous event of the person's journey is probably a typing
+	// mistake, so the user must confirm it.
 	if !req.input.SureOfTime {
 		move := journey.MoveTime{IsArrival: req.act == ledger.Receive, Day: req.input.Day}
 		laterStep := move.StepAfter(req.rec.Shown(), svc.cfg.Records.Now().In(svc.cfg.Zone))
@@ -256,12 +261,12 @@ func (svc *Service) messageOf(tx domain.Tx, req request) (record.Message, error)
 	return message, envelope.CheckPayloadSize(message)
 }
 
-// dayOfMove returns the day on which the person left or arrived, or "" if the step names none. Both balai count by that day.
+// dayOfMove returns the day on which the person left or arrived, or "" if the request names none. Both balai record that day.
 func (svc *Service) dayOfMove(req request, message record.Message) (domain.Day, error) {
 	day := req.input.Day
 	today := svc.cfg.Today()
 	if day == "" {
-		// A handover may wait days for the network, so its message keeps the day on which it was written.
+		// The command that completes a transfer may wait days for the network, so its message keeps the day on which it was written.
 		if req.act == ledger.Receive && message.Said() {
 			return today, nil
 		}
@@ -276,24 +281,25 @@ func (svc *Service) dayOfMove(req request, message record.Message) (domain.Day, 
 	return day, nil
 }
 
-// recordArrival takes a signed handover as the person's arrival, so that care can begin before the ledger has committed it.
+// recordArrival records the person as arrived as soon as a user confirms receiving them, so that their care can begin before the
+// ledger has committed the transfer.
 func (svc *Service) recordArrival(tx domain.Tx, id domain.HandoffID, handover record.Message) error {
 	rec, err := record.Need(tx, id)
 	if err != nil {
 		return err
 	}
 	now := svc.cfg.Records.Now()
-	// An earlier note of the arrival has the more exact time, unless either balai has since recorded that the person went back.
+	// If staff have recorded the arrival earlier, that time is more exact and is kept, unless the person has gone back since.
 	isNewArrival := rec.Arrived.IsZero() || journey.FollowsReturn(rec.Handoff)
 	arrived := rec.Arrived
 	if isNewArrival {
 		arrived = now
 	}
-	// If the handover names an earlier day, the person counts as having arrived at noon of that day.
+	// If the user has entered an earlier day, the person counts as having arrived at noon of that day.
 	if handover.Day != "" && handover.Day < domain.DayOf(arrived.In(svc.cfg.Zone)) {
 		arrived = handover.Day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
 	}
-	// An arrival after a return is sent as a note, so that both balai add it to the person's earlier trips.
+	// If the person went back and has now arrived again, a direct message tells the other balai, so that both list every trip.
 	hasReturned := len(rec.Trips)+len(rec.Stays) > 0
 	if isNewArrival && hasReturned {
 		return svc.cfg.SendArrival(tx, rec, arrived, handover.Form["condition"])
@@ -306,12 +312,12 @@ func (svc *Service) recordArrival(tx domain.Tx, id domain.HandoffID, handover re
 	return record.BeginCare(tx, rec, now)
 }
 
-// stepBody returns the part of a step that the ledger stores unencrypted. Every member can read it, so it holds no free text.
+// stepBody returns the fields of a command that the ledger stores unencrypted. Every balai can read them, so they hold no free text.
 func stepBody(req request, message record.Message) (*ledger.StepBody, error) {
 	input := req.input
 	body := &ledger.StepBody{Conditional: input.Conditional, Redirect: ledger.NodeID(input.Redirect)}
 	if input.Reason != "" {
-		// The ledger stores a reason as its position in the act's list of reasons, counted from 1.
+		// The ledger stores a reason as its position in the list of reasons for this kind of command, counted from 1.
 		body.Reason = uint8(1 + slices.Index(referral.ActReasons(req.act.String()), input.Reason))
 	}
 	if !input.Expected.IsZero() {
@@ -320,7 +326,7 @@ func stepBody(req request, message record.Message) (*ledger.StepBody, error) {
 	if req.act != ledger.Receive {
 		return body, nil
 	}
-	// A "receive" signs the digests of the case file and of the handover record, so that neither can be disputed later.
+	// The command that completes a transfer signs the digests of the case file and the handover form, so neither can be disputed later.
 	body.Content = req.rec.Content
 	if len(input.Form) > 0 {
 		text, err := json.Marshal(message)
@@ -332,20 +338,21 @@ func stepBody(req request, message record.Message) (*ledger.StepBody, error) {
 	return body, nil
 }
 
-// ReasonCode returns the code of the reason that the ledger stores as a number, or "" for the number 0.
+// ReasonCode converts the number under which the ledger stores a reason, such as for declining a case, to its code. 0 becomes "".
 func ReasonCode(act ledger.Act, number uint8) string {
 	if number == 0 {
 		return ""
 	}
 	codes := referral.ActReasons(act.String())
 	if int(number) > len(codes) {
-		// A newer release has sent a reason that this one does not know, so it is shown as "other".
+		// A newer version of this program has sent a reason that this one does not know, so it is shown as "lainnya" (other).
 		return "lainnya"
 	}
 	return codes[number-1]
 }
 
-// WriteLetter writes the official letter of a step. An incomplete letter does not block the step, and staff finish it later.
+// WriteLetter writes the official letter that goes with a step such as "accept".
+// If the letter is incomplete, the step is still taken, and staff finish the letter later.
 func (svc *Service) WriteLetter(tx domain.Tx, by domain.Actor, handoff referral.Handoff, act string, input referral.StepInput) error {
 	if svc.cfg.Letters == nil {
 		return nil
@@ -362,8 +369,8 @@ func (svc *Service) WriteLetter(tx domain.Tx, by domain.Actor, handoff referral.
 	return nil
 }
 
-// departAgain records a departure after an earlier one was taken back. The ledger allows only one departure
-// in a transfer, so this one goes to the other balai as a note.
+// departAgain records that the person has left for the other balai, after staff retracted an earlier departure.
+// The ledger allows only one departure in a transfer, so this one goes to the other balai as a direct message.
 func (svc *Service) departAgain(tx domain.Tx, req request) error {
 	if err := req.checkInput(); err != nil {
 		return err
@@ -375,22 +382,22 @@ func (svc *Service) departAgain(tx domain.Tx, req request) error {
 	return svc.cfg.SendDeparture(tx, req.rec, message)
 }
 
-// confirmsRestoredRow reports whether a user takes a handoff back with the very step that came back from a backup as undecided.
-// Repeating the step is their decision that it is still to be sent.
+// confirmsRestoredRow reports whether a user repeats a withdrawal or cancellation that was still queued in a restored backup.
+// Such a command is held until a user decides, and repeating it is their decision that it is still to be sent.
 func confirmsRestoredRow(act ledger.Act, queued outbox.Row) bool {
 	isSameUndecidedStep := queued.State == outbox.Undecided && queued.LedgerAct() == act
 	return isSameUndecidedStep && outbox.TakesBack(act)
 }
 
-// resumeRestoredRow lets the outbox send a row that came back from a backup.
+// resumeRestoredRow lets the outbox send a command that has been held since it was restored from a backup.
 func (svc *Service) resumeRestoredRow(tx domain.Tx, row outbox.Row) error {
 	row.State = outbox.Pending
 	tx.After(svc.cfg.Outbox.Wake)
 	return outbox.Put(tx, row)
 }
 
-// withdrawQueuedOffer withdraws an offer that the ledger has not answered. An offer that was never sent ends at once.
-// Otherwise a withdrawal is queued. It carries no message, because the destination may never see the offer.
+// withdrawQueuedOffer withdraws the offer of a case that is not yet known to be in the ledger. An offer that was never sent ends at once.
+// Otherwise a withdrawal is queued, without a message, because the other balai may never see the offer.
 func (svc *Service) withdrawQueuedOffer(tx domain.Tx, req request) error {
 	queuedRows, err := outbox.PendingOf(tx, outbox.OfHandoff(req.rec.ID))
 	if err != nil {
@@ -408,11 +415,12 @@ func (svc *Service) withdrawQueuedOffer(tx domain.Tx, req request) error {
 			continue
 		}
 		if queued.IsSigned() {
-			// A signed offer may still reach the ledger. The withdrawal names it as its predecessor, which voids it.
+			// A signed offer may be in the ledger already. The ledger then accepts the withdrawal only if Prev is the offer's hash.
+			// If the withdrawal arrives first, the ledger ignores Prev and stores it as withdrawn, which makes it refuse the offer.
 			withdrawal.Prev = queued.Proposal().Hash()
 			continue
 		}
-		// An unsigned offer was never sent, unless this node was restored and sent it before it lost its disk.
+		// An unsigned offer was never sent, unless this node was restored from a backup and sent it after the backup was made.
 		// In that case the outbox's DropTakenBack decides, once the node has caught up with the ledger.
 		if !svc.cfg.Replica.Restored.Load() {
 			return svc.dropUnsentOffer(tx, req, queued)
@@ -425,9 +433,9 @@ func (svc *Service) withdrawQueuedOffer(tx domain.Tx, req request) error {
 	return svc.cfg.Outbox.Enqueue(tx, &withdrawal)
 }
 
-// dropUnsentOffer ends an offer that was withdrawn before it left this node, which also thaws its case.
+// dropUnsentOffer ends a transfer or referral that was withdrawn before it was sent to the ledger. Its case is editable at once.
 func (svc *Service) dropUnsentOffer(tx domain.Tx, req request, offer outbox.Row) error {
-	// An offer that was withdrawn as a mistake must not count as a referral in the monthly figures.
+	// A transfer or referral that was withdrawn as a mistake must not count in the monthly statistics.
 	withdrawn := referral.Handoff{Stage: ledger.Withdrawn.String(), Reason: req.input.Reason}
 	if withdrawn.WasSentInError() {
 		if err := record.UncountOffer(tx, req.rec, svc.cfg.Zone); err != nil {

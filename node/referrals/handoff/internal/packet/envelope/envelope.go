@@ -12,11 +12,12 @@ import (
 	"serasi/replication/ledger"
 )
 
-// An envelope has a header and one or more chunks. The header holds one byte for the cipher suite, the id of the recipient's key,
-// and the encapsulated key. Each chunk is one HPKE message with up to 64 KiB of the plaintext.
-// HPKE's message counter protects the order of the chunks.
+// An envelope is the format of encrypted data between balai: a header and one or more chunks.
+// The header holds one byte for the cipher suite, the id of the recipient's key, and the encapsulated key.
+// Each chunk is one HPKE (RFC 9180) message with up to 64 KiB of the plaintext. HPKE's message counter protects the order of the chunks.
 //
-// Envelopes are stored and are read by other releases, so these values must never change. A new format gets a new suite number.
+// Encrypted data is stored, and is read by other versions of this program, so these values must never change.
+// A new format gets a new suite number.
 const (
 	suite1     = 1 // Suite 1 is HPKE in base mode, with ML-KEM-768 and X25519, HKDF-SHA256 and AES-256-GCM.
 	encapSize  = 1120
@@ -26,8 +27,8 @@ const (
 	headerSize = 1 + keyIDSize + encapSize
 )
 
-// additionalData returns the byte that is authenticated with a chunk, and that says whether the chunk is the last one.
-// It keeps an envelope that was cut off between two chunks from passing as complete.
+// additionalData returns the byte that is authenticated with an encrypted chunk, and that says whether the chunk is the last one.
+// It keeps a stream that was cut off between two chunks from passing as complete.
 func additionalData(isLast bool) []byte {
 	if isLast {
 		return []byte{1}
@@ -35,17 +36,17 @@ func additionalData(isLast bool) []byte {
 	return []byte{0}
 }
 
-// ErrSealed is the error for every envelope that cannot be opened. The decryption does not reveal which of the causes applies.
+// ErrSealed is the error for all data that cannot be decrypted. The decryption does not reveal which of the causes applies.
 var ErrSealed = errors.New("handoff: the envelope is not for us, altered, in another order, or cut")
 
-// An Address says for which handoff, balai and part an envelope was made. It enters the derivation of the key,
-// so an envelope that is replayed under any other address does not open.
+// An Address says for which transfer or referral, between which balai and for what kind of content data was encrypted.
+// It enters the derivation of the key, so data that is replayed under any other address does not decrypt.
 type Address struct {
 	Federation ledger.Hash
 	Handoff    ledger.ID
-	From       ledger.NodeID // From is the balai that seals the envelope.
-	To         ledger.NodeID // To is the balai that may open the envelope.
-	Part       string        // Part names the content, such as "summary", "packet", or the act of a step.
+	From       ledger.NodeID // From is the balai that encrypts the data.
+	To         ledger.NodeID // To is the balai that may decrypt the data.
+	Part       string        // Part names the kind of content, such as "summary", "packet" (a case file) or "accept" (its message).
 }
 
 // info encodes the address and the recipient's key id as HPKE's info parameter.
@@ -60,7 +61,7 @@ func (a Address) info(key ledger.KeyID) []byte {
 	return info
 }
 
-// Seal encrypts all of src into an envelope that only the owner of publicKey can open, and writes the envelope to dst.
+// Seal encrypts all of src so that only the holder of publicKey's private key can decrypt it, and writes the result to dst.
 func Seal(dst io.Writer, src io.Reader, publicKey []byte, address Address) error {
 	recipient, err := hpke.MLKEM768X25519().NewPublicKey(publicKey)
 	if err != nil {
@@ -119,11 +120,11 @@ func isEndOfInput(err error) bool {
 	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
 }
 
-// A Keyring returns this node's private sealing key with an id, or nil if the node does not have that key.
+// A Keyring returns this node's private decryption key with an id, or nil if the node does not have that key.
 type Keyring func(ledger.KeyID) hpke.PrivateKey
 
-// Open returns a reader of the plaintext of an envelope. A damaged or shortened envelope shows only when the reader reaches
-// the damage, so the caller must not act on any of the plaintext before the reader has returned io.EOF.
+// Open returns a reader that decrypts what Seal wrote. Damaged or truncated data shows only when the reader reaches the damage, so the
+// caller must not act on any of the plaintext before the reader has returned io.EOF.
 func Open(src io.Reader, keys Keyring, address Address) (io.Reader, error) {
 	header := make([]byte, headerSize)
 	_, err := io.ReadFull(src, header)
@@ -131,7 +132,7 @@ func Open(src io.Reader, keys Keyring, address Address) (io.Reader, error) {
 		return nil, ErrSealed
 	}
 	if err != nil {
-		// A read error is not ErrSealed, because the envelope may be intact and need not be fetched again.
+		// An I/O error is not reported as a failed decryption (ErrSealed), because the data may be intact and need no new download.
 		return nil, err
 	}
 	if header[0] != suite1 {
@@ -154,7 +155,7 @@ func Open(src io.Reader, keys Keyring, address Address) (io.Reader, error) {
 	}, nil
 }
 
-// An envelopeReader decrypts the chunks of an envelope one at a time, so that a large file is never in memory as a whole.
+// An envelopeReader decrypts a stream one chunk at a time, so that a large file is never in memory as a whole.
 type envelopeReader struct {
 	src       *bufio.Reader
 	recipient *hpke.Recipient

@@ -17,9 +17,9 @@ import (
 	"serasi/replication/ledger"
 )
 
-// FetchAll runs one job of the download queue, and returns the balai from which it has tried to download.
-// Ordinarily id is that of a handoff, and the job fetches what the handoff lacks: first the packet, then the last entries.
-// If FetchAll returns an error, the queue calls it again after a backoff.
+// FetchAll runs one job of the download queue, and returns the balai from which it has tried to download. Ordinarily id is that of a
+// transfer, and the job downloads what is missing: first the case file, then the entries that were added to the case since. If FetchAll
+// returns an error, the queue calls it again after a backoff.
 func (svc *Service) FetchAll(ctx context.Context, id domain.HandoffID) (from domain.BalaiCode, err error) {
 	switch prefix, subject := fetch.SplitJobID(id); prefix {
 	case fetch.RequestJob:
@@ -39,10 +39,10 @@ func (svc *Service) FetchAll(ctx context.Context, id domain.HandoffID) (from dom
 		if err != nil {
 			return from, fmt.Errorf("packet: %w", err)
 		}
-		// A "receive" may have been waiting in the outbox for this packet, and can be sent now.
+		// The ledger command that completes the transfer may have been waiting for this case file, and can be sent now.
 		svc.cfg.Outbox.EndBackoffsAfterNews()
 		svc.cfg.Outbox.Wake()
-		// The record of the handoff is read again, because storing the packet has changed it.
+		// The record of the transfer is read again, because storing the case file has changed it.
 		rec, err = svc.cfg.Records.Get(id)
 		if err != nil {
 			return from, err
@@ -56,7 +56,7 @@ func (svc *Service) FetchAll(ctx context.Context, id domain.HandoffID) (from dom
 	return from, nil
 }
 
-// fetchPacket downloads the case file of an accepted transfer, checks it against the offer, and stores it as a local case.
+// fetchPacket downloads the case file of an accepted transfer, checks it against its digest in the ledger, and stores it as a local case.
 // The download stays on disk until the case is stored, so that a crash does not make the node fetch it again.
 func (svc *Service) fetchPacket(ctx context.Context, rec record.Record) error {
 	if err := svc.checkNoNewerFile(rec); err != nil {
@@ -80,7 +80,7 @@ func (svc *Service) fetchPacket(ctx context.Context, rec record.Record) error {
 
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return svc.adopt(tx, rec.ID, bundle, arrival) })
 	if err != nil {
-		// No row refers to the document contents that unpack has stored, so they are removed.
+		// The case was not stored, so nothing refers to the attached documents that unpack has written to disk, and they are deleted.
 		svc.cfg.Packets.DropBlobs(arrival.Blobs)
 		return svc.reportIfRefused(ctx, rec.ID, err)
 	}
@@ -98,8 +98,8 @@ func (svc *Service) discardIfCorrupt(rec record.Record, file string, cause error
 	return errors.Join(cause, svc.cfg.Files.DropPacket(file))
 }
 
-// unpack decrypts a packet, and returns its case file if the packet is exactly the one whose digest the offer names.
-// Packets of older releases include the contents of documents, which unpack stores and lists in the arrival.
+// unpack decrypts a downloaded case file, and returns it if its digest is the one that the sending balai put into the ledger.
+// Files from older versions of this program include the attached documents, which unpack writes to disk and lists in arrival.Blobs.
 func (svc *Service) unpack(
 	ctx context.Context, rec record.Record, sealed io.Reader,
 ) (bundle caseload.Bundle, arrival caseload.Arrival, err error) {
@@ -126,7 +126,7 @@ func (svc *Service) unpack(
 		svc.cfg.Packets.DropBlobs(arrival.Blobs)
 		return bundle, arrival, err
 	}
-	// Anybody can seal a packet to this balai. Only the digest in the signed offer proves that the source packed this one.
+	// Anybody can encrypt a file with this balai's public key. Only the digest that the sending balai signed proves who made it.
 	if ledger.Hash(digest.Sum(nil)) != rec.Content {
 		svc.cfg.Packets.DropBlobs(arrival.Blobs)
 		return bundle, arrival, packet.ErrContent
@@ -134,8 +134,8 @@ func (svc *Service) unpack(
 	return bundle, arrival, nil
 }
 
-// reserveCaseID returns the local id under which the case of a transfer will be stored. A case that comes back keeps its old id.
-// A new id is stored in the record, so that it stays the same however often the packet is unpacked.
+// reserveCaseID returns the local id under which a transferred case will be stored. A case that was here before keeps its old id.
+// A new id is stored in the transfer's record, so that it stays the same however often the download is retried.
 func (svc *Service) reserveCaseID(ctx context.Context, rec record.Record) (id domain.CaseID, err error) {
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		oldID, wasHere, err := svc.cfg.Cases.Place(tx, rec.Handle)
@@ -161,19 +161,19 @@ func (svc *Service) reserveCaseID(ctx context.Context, rec record.Record) (id do
 	return id, err
 }
 
-// replacesErasedCase reports whether a new transfer brings back a person whose old case was erased at this balai.
-// Such a case gets a new id. The file of a completed transfer does not, because fetching it again would undo the erasure.
+// replacesErasedCase reports whether a new transfer brings back a person whose old case this balai has erased. Such a case gets a new id.
+// It is false for a completed transfer, because storing that file again under a new id would undo the erasure.
 func replacesErasedCase(tx domain.Tx, rec record.Record, oldID domain.CaseID) bool {
 	_, err := domain.UnopenedCase(tx, oldID)
 	wasErased := errors.Is(err, domain.NotFound)
 	return wasErased && !isHandedOver(rec)
 }
 
-// isHandedOver reports whether the ledger has committed the handover of a transfer.
-// The destination needs the packet to get that far, so it fetches the packet of such a transfer only after losing data.
+// isHandedOver reports whether the ledger has committed a transfer as completed.
+// The receiving balai needs the case file to get that far, so it downloads the file of such a transfer only after losing data.
 func isHandedOver(rec record.Record) bool { return rec.Stage == ledger.Received.String() }
 
-// adopt stores an unpacked case file as a local case, and marks the packet of its transfer as arrived.
+// adopt stores a downloaded and verified case file as a local case, and marks the download as done in the transfer's record.
 func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, bundle caseload.Bundle, arrival caseload.Arrival) error {
 	rec, err := record.Need(tx, id)
 	if err != nil {
@@ -182,9 +182,10 @@ func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, bundle caseload.Bun
 	if !rec.WantsPacket() {
 		return domain.Conflict.Because("the transfer has ended meanwhile")
 	}
-	// The pull may have raised the custody epoch while the packet was being downloaded, so the current one is used.
+	// The epoch is the ledger's counter of how often the case has changed its balai.
+	// It may have grown during the download, so the current value is used.
 	arrival.Epoch = rec.Epoch
-	// Only the transfer of a merger may bring a case that is closed or restricted, so any other loses that part of its file.
+	// Succession lets a closed or restricted case be transferred. That is allowed only when two balai merge, so it is otherwise dropped.
 	if !rec.Merger {
 		bundle.Succession = nil
 	}
@@ -200,7 +201,7 @@ func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, bundle caseload.Bun
 		return err
 	}
 	if rec.Worker != "" {
-		// Entrust refuses a worker who has left since the acceptance. The case is then stored without that worker.
+		// Entrust refuses if the worker who was chosen on accepting the transfer has left since. The case is then stored without them.
 		if err := svc.cfg.Cases.Entrust(tx, "", adopted.ID, rec.Worker); err != nil && !record.IsRefusal(err) {
 			return err
 		}
@@ -224,7 +225,7 @@ func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, bundle caseload.Bun
 	return svc.cfg.Changes.Begin(tx, rec.ID)
 }
 
-// reportIfRefused shows staff why a downloaded case file was refused. Other failures are only retried.
+// reportIfRefused shows staff why a downloaded case file was refused when it was to be stored. Other failures are only retried.
 // The result includes cause in both cases.
 func (svc *Service) reportIfRefused(ctx context.Context, id domain.HandoffID, cause error) error {
 	if !record.IsRefusal(cause) {
@@ -232,7 +233,7 @@ func (svc *Service) reportIfRefused(ctx context.Context, id domain.HandoffID, ca
 	}
 	err := svc.cfg.Records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
 		if isHandedOver(rec) && rec.Erased {
-			// The person was erased after this transfer, so refusing their file is right and needs no attention.
+			// The person's data was erased after this transfer, so refusing their file is right and needs no attention.
 			return nil
 		}
 		rec.Trouble = record.InWords(cause)
@@ -244,16 +245,16 @@ func (svc *Service) reportIfRefused(ctx context.Context, id domain.HandoffID, ca
 	return errors.Join(cause, err)
 }
 
-// errLostInRestore is shown for a person who came back after their old case was erased at this balai.
-// A backup from before their return knows only of the erasure, so the restored node refuses their file.
+// errLostInRestore is shown for a person who was transferred here again after this balai had erased their old case.
+// A backup from before their return knows only of the erasure, so a node that is restored from it refuses their file.
 var errLostInRestore = domain.Conflict.Because(
 	"this person was handed over to this balai, but a restore has lost their case; ask the IT admin to restore from the backup peers")
 
-// errNewerFileFirst makes the download queue retry an old file of a case later.
+// errNewerFileFirst makes the download queue retry an older file of a case later, because its newest file must be stored first.
 var errNewerFileFirst = errors.New("handoff: a newer file of this case comes first")
 
-// checkNoNewerFile postpones the file of a completed transfer while a newer file of the same case is still to come.
-// That happens when a restored node fetches a case that it received more than once. The old file is merged into the newest.
+// checkNoNewerFile postpones the download of a completed transfer's case file while a newer file of that case is still to come.
+// That happens when a node that was restored from a backup had received the case more than once. The old file is merged into the newest.
 func (svc *Service) checkNoNewerFile(rec record.Record) error {
 	if !isHandedOver(rec) {
 		return nil
@@ -270,8 +271,8 @@ func (svc *Service) checkNoNewerFile(rec record.Record) error {
 	})
 }
 
-// adoptAfterLoss stores the file of a case that this node once had and then lost. The case may have moved on since,
-// so its state follows the ledger's current custody, and not the transfer that brought the file.
+// adoptAfterLoss stores the file of a case that this node once had and then lost. The case may have been transferred again since, so its
+// state depends on which balai the ledger now names as responsible, and not on the transfer that brought the file.
 func (svc *Service) adoptAfterLoss(tx domain.Tx, bundle caseload.Bundle, arrival caseload.Arrival) (domain.Case, error) {
 	custody, _, err := svc.cfg.Replica.CustodyOf(tx, bundle.Case.Handle)
 	if err != nil {
@@ -287,7 +288,8 @@ func (svc *Service) adoptAfterLoss(tx domain.Tx, bundle caseload.Bundle, arrival
 		if err != nil {
 			return existing, err
 		}
-		// The file reopens the stub of a case that is ours again. Any other existing case only gets the entries that it lacks.
+		// If this balai is responsible again for a case of which it has only a read-only copy, the file reopens that copy.
+		// Any other existing case only gets the entries that it lacks.
 		reopensStub := isOurs && existing.State == domain.HandedOver
 		arrival.Old = !reopensStub
 	}
@@ -308,12 +310,12 @@ func (svc *Service) adoptAfterLoss(tx domain.Tx, bundle caseload.Bundle, arrival
 	if err := svc.linkHandoffs(tx, adopted); err != nil {
 		return adopted, err
 	}
-	// If the ledger says that the case is on offer or has left again, it is frozen or handed over now.
+	// If the ledger says that this balai is transferring the case or has transferred it, AlignCase locks it or makes it read-only.
 	return adopted, svc.cfg.Aligner.AlignCase(tx, adopted.ID)
 }
 
-// linkHandoffs ties a recovered case to the handoffs that were pulled while its file was missing,
-// including one that takes the case away again.
+// linkHandoffs links a case that was lost and downloaded again to the transfers that this node read from the ledger meanwhile, including
+// one that takes the case away again.
 func (svc *Service) linkHandoffs(tx domain.Tx, recovered domain.Case) error {
 	unlinked, err := record.Where(tx, func(rec record.Record) bool { return rec.Handle == recovered.Handle && rec.Case == "" })
 	if err != nil {
