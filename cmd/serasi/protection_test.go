@@ -133,6 +133,7 @@ func playOnward(f fiveProcesses, codes [3]string) {
 	r.send(1, goOn)
 	r.mark(markedBySecondOnTheWay, 1)
 	r.act(1, "depart", goOn)
+	r.checkNoLeak(1, 2) // while the second still shows its notes
 	r.act(1, "receive", goOn)
 	r.restart(0)
 	r.awaitEntries()
@@ -232,14 +233,23 @@ func (r *onwardRun) cancelOthers() {
 	}
 }
 
-// hasMarker fails if the word is in an ordinary case. A case that has left shows no notes.
-func (n neighbour) hasMarker(p *onwardPerson, id string) bool {
+func (n neighbour) showsMarker(id string) bool {
 	notes, _ := n.head.ListNotes(n.t.Context(), id, client.ListNotesQuery{})
-	if !slices.ContainsFunc(notes.Items, func(note client.Note) bool { return strings.Contains(note.Text, markerWord) }) {
+	return slices.ContainsFunc(notes.Items, func(note client.Note) bool { return strings.Contains(note.Text, markerWord) })
+}
+
+// hasMarker fails if the word is in an ordinary case. A case that has left shows neither its notes nor its groups.
+// It can leave between two requests, so its notes are then read again.
+func (n neighbour) hasMarker(p *onwardPerson, id string) bool {
+	if !n.showsMarker(id) {
 		return false
 	}
-	if o, err := n.head.GetCase(n.t.Context(), id); err == nil && !slices.Contains(o.Case.Secrecy, "HIV") {
-		n.t.Fatalf("%s has the marker in an ordinary case: %+v", n.code, *p)
+	o, err := n.head.GetCase(n.t.Context(), id)
+	if o.Case.State == "handed over" && !n.showsMarker(id) {
+		return false
+	}
+	if err == nil && !slices.Contains(o.Case.Secrecy, "HIV") {
+		n.t.Fatalf("%s has the marker in an ordinary case that is %s: %+v", n.code, o.Case.State, *p)
 	}
 	return true
 }
