@@ -168,7 +168,8 @@ func testOnlyInvitedNewcomersAreRelayed(t *testing.T) {
 		return link.Host{ID: n.id, Addrs: []string{n.endpoint.Advertised()}, Pin: n.self.Key()}
 	}
 	showing := func(proof string) link.Newcomer {
-		return link.Newcomer{Network: virtual.Host(t), Self: identity(t, "BUD"), Prove: func(*link.Conn) ([]byte, error) { return []byte(proof), nil }}
+		prove := func(*link.Conn) ([]byte, error) { return []byte(proof), nil }
+		return link.Newcomer{Network: virtual.Host(t), Self: identity(t, "BUD"), Prove: prove}
 	}
 	if _, err := showing("tebakan").Join(t.Context(), host(shut), host(relay)); !errors.Is(err, link.ErrNotInvited) {
 		t.Errorf("Join without an invitation returned %v, want ErrNotInvited", err)

@@ -212,8 +212,9 @@ func (x *execution) withdrawBeforeOffer() (Outcome, Reason) {
 	return Outcome{Stage: h.Stage, Head: h.Head}, NotRefused
 }
 
-// move applies a step of a transfer or referral that has passed all checks. It updates the stage and the deadline,
-// and, when a transfer ends, the record of which balai is responsible for the case.
+// move applies a step that has passed all checks, such as "accept", and updates the stage and the deadline of h.
+// h is a transfer, which hands a case over to another balai, or a referral, which only asks that balai for a service while
+// the case stays with the sender. So only the end of a transfer updates the record of which balai is responsible for the case.
 func (x *execution) move(h Handoff, m Move, b *StepBody) Outcome {
 	if m.To == Cancelling {
 		h.Before = h.Stage

@@ -96,13 +96,7 @@ func TestEveryMoveInTheTableIsAccepted(t *testing.T) {
 				w.tick()
 			} else {
 				if m.From != ledger.NoStage {
-					strangers := map[ledger.NodeID]bool{"MGL": m.By != ledger.Source, "SRK": m.By != ledger.Destination, "GWA": true}
-					for who, stranger := range strangers {
-						if stranger {
-							s, p := w.act(who, m.Kind, m.Act)
-							w.refused(s, p, ledger.NotYours)
-						}
-					}
+					w.refusesStrangers(m)
 				}
 				w.must(w.act(sideOf(m.By), m.Kind, m.Act))
 			}
@@ -121,6 +115,18 @@ func TestEveryMoveInTheTableIsAccepted(t *testing.T) {
 	}
 }
 
+// refusesStrangers checks that every balai but the one whose move it is gets the refusal NotYours.
+func (w *world) refusesStrangers(m ledger.Move) {
+	w.t.Helper()
+	strangers := map[ledger.NodeID]bool{"MGL": m.By != ledger.Source, "SRK": m.By != ledger.Destination, "GWA": true}
+	for who, stranger := range strangers {
+		if stranger {
+			s, p := w.act(who, m.Kind, m.Act)
+			w.refused(s, p, ledger.NotYours)
+		}
+	}
+}
+
 // What is not in the table is refused, whoever says it, and Actions names what
 // is in it.
 func TestEveryMoveOutsideTheTableIsRefused(t *testing.T) {
@@ -136,22 +142,28 @@ func TestEveryMoveOutsideTheTableIsRefused(t *testing.T) {
 			t.Run(fmt.Sprintf("%v/%v", kind, stage), func(t *testing.T) {
 				w := reach(t, kind, stage)
 				for _, by := range []ledger.Side{ledger.Source, ledger.Destination} {
-					may := map[ledger.Act]bool{}
-					for _, a := range w.handoff(1).Actions(sideOf(by)) {
-						may[a] = true
-					}
-					for _, a := range handoffActs {
-						if stage == ledger.NoStage && (a == ledger.Offer || a == ledger.Withdraw) {
-							continue
-						}
-						if want := legal[fmt.Sprint(kind, stage, a, by)]; may[a] != want && stage != ledger.NoStage {
-							t.Errorf("the allowed actions of the %v include %v: %v, want %v", by, a, may[a], want)
-						} else if !want {
-							w.neverNow(sideOf(by), kind, a)
-						}
-					}
+					w.allowsOnlyLegalActs(legal, kind, stage, by)
 				}
 			})
+		}
+	}
+}
+
+// allowsOnlyLegalActs checks that Actions names exactly the legal acts of one side at this stage, and that the others are refused.
+func (w *world) allowsOnlyLegalActs(legal map[string]bool, kind ledger.HandoffKind, stage ledger.Stage, by ledger.Side) {
+	w.t.Helper()
+	may := map[ledger.Act]bool{}
+	for _, a := range w.handoff(1).Actions(sideOf(by)) {
+		may[a] = true
+	}
+	for _, a := range handoffActs {
+		if stage == ledger.NoStage && (a == ledger.Offer || a == ledger.Withdraw) {
+			continue
+		}
+		if want := legal[fmt.Sprint(kind, stage, a, by)]; may[a] != want && stage != ledger.NoStage {
+			w.t.Errorf("the allowed actions of the %v include %v: %v, want %v", by, a, may[a], want)
+		} else if !want {
+			w.neverNow(sideOf(by), kind, a)
 		}
 	}
 }

@@ -100,25 +100,8 @@ func (p *Service) repeatErasure(ctx context.Context, n revocation.Effect, cases 
 		if !restored {
 			return hideAll(tx, what.Cases, cases)
 		}
-		for _, id := range what.Cases {
-			c, err := domain.CaseOf(tx, id)
-			switch {
-			case errors.Is(err, domain.NotFound):
-				continue
-			case err != nil:
-			case c.State == domain.OnOffer || c.State == domain.Arriving:
-				if moves = true; len(c.Groups()) < len(domain.ConfidentialityGroups) {
-					err = cases.Hide(tx, id)
-				}
-			default:
-				err = cases.CloseForErasure(tx, id)
-			}
-			if err != nil {
-				return err
-			}
-			if !slices.Contains(e.Numbers, c.Number) {
-				e.Numbers = append(e.Numbers, c.Number)
-			}
+		if moves, err = closeErasedCases(tx, &e, what.Cases, cases); err != nil {
+			return err
 		}
 		if due = !moves && (asked || len(e.Numbers) > 0); !due {
 			return nil
@@ -133,6 +116,33 @@ func (p *Service) repeatErasure(ctx context.Context, n revocation.Effect, cases 
 		_, err = p.finishErasure(ctx, e)
 	}
 	return err
+}
+
+// closeErasedCases closes those of the cases that this store has, and adds their numbers to e.
+// A case that is being transferred is only hidden, and moves reports whether there is one.
+func closeErasedCases(tx domain.Tx, e *Erasure, ids []domain.CaseID, cases Cases) (moves bool, err error) {
+	for _, id := range ids {
+		c, err := domain.CaseOf(tx, id)
+		switch {
+		case errors.Is(err, domain.NotFound):
+			continue
+		case err != nil:
+		case c.State == domain.OnOffer || c.State == domain.Arriving:
+			moves = true
+			if len(c.Groups()) < len(domain.ConfidentialityGroups) {
+				err = cases.Hide(tx, id)
+			}
+		default:
+			err = cases.CloseForErasure(tx, id)
+		}
+		if err != nil {
+			return false, err
+		}
+		if !slices.Contains(e.Numbers, c.Number) {
+			e.Numbers = append(e.Numbers, c.Number)
+		}
+	}
+	return moves, nil
 }
 
 func hideAll(tx domain.Tx, ids []domain.CaseID, cases Cases) error {

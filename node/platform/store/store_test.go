@@ -191,22 +191,7 @@ func TestConcurrentUpdatesShareOneCommit(t *testing.T) {
 			if i == 7 {
 				ctx = cancelled
 			}
-			errs[i] = db.Update(ctx, func(tx domain.Tx) error {
-				var n int
-				if _, err := tx.Get(table.Notes, "c1", "a", &n); err != nil {
-					return err
-				}
-				if err := tx.Put(table.Notes, "c1", "a", n+1); err != nil {
-					return err
-				}
-				switch i % 4 {
-				case 1:
-					return boom
-				case 2:
-					panic("no")
-				}
-				return tx.Put(table.Notes, "c1", fmt.Sprintf("b%02d", i), n)
-			})
+			errs[i] = db.Update(ctx, func(tx domain.Tx) error { return countThenEnd(tx, i, boom) })
 		})
 	}
 	wait.For(t, "the queue", func() bool { return store.Queued(db) == len(errs) })
@@ -214,6 +199,36 @@ func TestConcurrentUpdatesShareOneCommit(t *testing.T) {
 	wait.For(t, "the cancelled one", func() bool { return store.Cancelled(db) == 1 })
 	close(gate)
 	wg.Wait()
+	kept := checkOutcomes(t, errs, boom)
+	if n, _ := get[int](t, db, table.Notes, "c1", "a"); n != kept {
+		t.Errorf("%d updates counted, want %d", n, kept)
+	}
+	if got := db.Stats().Commits - before; got != 2 {
+		t.Errorf("%d commits, want one for the blocking update and one for all others", got)
+	}
+}
+
+// countThenEnd adds one to a counter. Depending on i, it then fails with boom, panics or writes a row of its own.
+func countThenEnd(tx domain.Tx, i int, boom error) error {
+	var n int
+	if _, err := tx.Get(table.Notes, "c1", "a", &n); err != nil {
+		return err
+	}
+	if err := tx.Put(table.Notes, "c1", "a", n+1); err != nil {
+		return err
+	}
+	switch i % 4 {
+	case 1:
+		return boom
+	case 2:
+		panic("no")
+	}
+	return tx.Put(table.Notes, "c1", fmt.Sprintf("b%02d", i), n)
+}
+
+// checkOutcomes checks what each update of TestConcurrentUpdatesShareOneCommit returned, and returns how many must have been stored.
+func checkOutcomes(t *testing.T, errs []error, boom error) int {
+	t.Helper()
 	kept := 0
 	for i, err := range errs {
 		switch {
@@ -236,12 +251,7 @@ func TestConcurrentUpdatesShareOneCommit(t *testing.T) {
 			}
 		}
 	}
-	if n, _ := get[int](t, db, table.Notes, "c1", "a"); n != kept {
-		t.Errorf("%d updates counted, want %d", n, kept)
-	}
-	if got := db.Stats().Commits - before; got != 2 {
-		t.Errorf("%d commits, want one for the blocking update and one for all others", got)
-	}
+	return kept
 }
 
 func TestReadsMergeUncommittedAndStoredRows(t *testing.T) {

@@ -212,8 +212,10 @@ func copyStep(rec *record.Record, event pulledEvent) {
 
 // applyToCase updates the local case after a ledger event of its transfer or referral. The caller stores rec.
 func (svc *Service) applyToCase(tx domain.Tx, rec *record.Record, event pulledEvent) error {
-	// A ledger that was rebuilt from older data may lack the event that made a transfer fail.
-	// The transfer is then open again, so this node clears its mark that the person is still being cared for after a failed transfer.
+	// If a transfer fails after the person has arrived, both balai mark it as referral.LapseInCare: the receiving balai keeps
+	// the person's bed and medication chart, and the sending balai offers no doses, although it is still responsible for the case.
+	// A ledger that was rebuilt from older data may lack the event that made the transfer fail, so that the transfer is open again.
+	// The mark is then cleared, because both balai would otherwise go on treating the transfer as failed.
 	if !rec.HasFailed() {
 		if err := record.SettleLapse(tx, rec, ""); err != nil {
 			return err
@@ -377,7 +379,8 @@ func (svc *Service) arrivalTime(rec record.Record, talk []referral.Remark, commi
 	for _, remark := range talk {
 		isHandover := remark.Act == ledger.Receive.String() && remark.By == rec.To
 		isBackdated := remark.Day != "" && remark.Day < committedDay
-		if isHandover && isBackdated && remark.Day >= firstPossibleDay {
+		isPlausiblyBackdated := isBackdated && remark.Day >= firstPossibleDay
+		if isHandover && isPlausiblyBackdated {
 			return remark.Day.In(svc.cfg.Zone).Add(12 * time.Hour)
 		}
 	}

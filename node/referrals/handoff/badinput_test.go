@@ -105,8 +105,16 @@ func TestBadInputChangesNothing(t *testing.T) {
 	if rows := srk.outbox(handoff.Pending); len(rows) != 0 {
 		t.Errorf("refused acts left %d rows", len(rows))
 	}
+	if denied := countDenials(t, srk); denied != 1 {
+		t.Errorf("the audit trail has %d denials, want 1", denied)
+	}
+}
+
+// countDenials returns how many entries in the audit trail of b record a denied request.
+func countDenials(t *testing.T, b *balai) int {
+	t.Helper()
 	denied := 0
-	err := store{srk.disk, srk.life}.View(func(tx domain.Tx) error {
+	err := store{b.disk, b.life}.View(func(tx domain.Tx) error {
 		return tx.Each(table.Audit, "", "", func(_ string, decode func(any) error) (bool, error) {
 			var l domain.AuditEntry
 			err := decode(&l)
@@ -119,7 +127,5 @@ func TestBadInputChangesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatalf("read the audit trail: %v", err)
 	}
-	if denied != 1 {
-		t.Errorf("the audit trail has %d denials, want 1", denied)
-	}
+	return denied
 }

@@ -115,25 +115,11 @@ func TestRevertedDiskLeavesOneBalaiResponsible(t *testing.T) {
 					w.settled()
 
 					srk.setOnline(false)
-					old := disks[day]
-					if how == "restored" {
-						maps.DeleteFunc(old.backup.rows, func(k rowKey, _ []byte) bool { return handoff.IsSealingKey(k.t, k.owner, k.id) })
-						srk.restore(old.backup)
-					} else {
-						srk.turnBack(old, how == "copied")
-					}
+					revertDisk(t, srk, disks[day], how)
 					wrote := day > 0 // the case is on this disk
 					if wrote {
 						n := domain.Note{Kind: "progress", Text: "he called", At: srk.now(), Addendum: how != "turned back" || day == 4}
-						_, err := srk.cases.AddNote(t.Context(), head, here, n)
-						if day == 2 { // it knows that they are gone
-							wrote = false
-							if !errors.Is(err, domain.Conflict) {
-								t.Errorf("a note about somebody who is gone: %v", err)
-							}
-						} else if err != nil {
-							t.Fatalf("a note with no line: %v", err)
-						}
+						wrote = addNoteOffline(t, srk, here, n, day == 2)
 					}
 					srk.setOnline(true)
 					if how == "restored" {
@@ -149,6 +135,33 @@ func TestRevertedDiskLeavesOneBalaiResponsible(t *testing.T) {
 			})
 		}
 	}
+}
+
+// revertDisk puts b back to an older disk. how is "restored", "turned back" or "copied".
+func revertDisk(t *testing.T, b *balai, old disk, how string) {
+	t.Helper()
+	if how == "restored" {
+		maps.DeleteFunc(old.backup.rows, func(k rowKey, _ []byte) bool { return handoff.IsSealingKey(k.t, k.owner, k.id) })
+		b.restore(old.backup)
+	} else {
+		b.turnBack(old, how == "copied")
+	}
+}
+
+// addNoteOffline reports whether b stored the note. b must refuse it if it knows that the person has left, and store it otherwise.
+func addNoteOffline(t *testing.T, b *balai, id domain.CaseID, n domain.Note, knowsPersonIsGone bool) bool {
+	t.Helper()
+	_, err := b.cases.AddNote(t.Context(), head, id, n)
+	if knowsPersonIsGone {
+		if !errors.Is(err, domain.Conflict) {
+			t.Errorf("a note about somebody who is gone: %v", err)
+		}
+		return false
+	}
+	if err != nil {
+		t.Fatalf("a note with no line: %v", err)
+	}
+	return true
 }
 
 // A balai whose disk was set back, and that cannot know it, offers somebody who has
@@ -333,22 +346,11 @@ func TestLostPacketIsReportedAtBothEnds(t *testing.T) {
 				srk.act(h, "accept", referral.StepInput{})
 				srk.sees(h, "accepted")
 				srk.act(h, "receive", referral.StepInput{})
-				_, _, _, copyErr := srk.service.OpenPacket(t.Context(), "MGL", string(h)+"04")
-				if !errors.Is(copyErr, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
-					t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", copyErr, srk.get(h).Packet)
-				}
+				checkNoCopyWhileFetching(t, srk, h)
 				mgl.restore(saved)
 				mgl.setOnline(true)
 				mgl.reconciled()
-				wait.For(t, "both ends to know", func() bool {
-					return srk.get(h).Packet == "lost" && srk.get(h).Trouble != "" && mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != ""
-				})
-				if !strings.Contains(srk.get(h).Trouble, "the balai that sends it") || !strings.Contains(mgl.get(h).Trouble, "cancel") {
-					t.Errorf("the sender reads %q, the other end %q", mgl.get(h).Trouble, srk.get(h).Trouble)
-				}
-				if !srk.told(ledger.Receive, h) {
-					t.Error("who recorded the arrival was not told")
-				}
+				checkBothEndsKnowOfLoss(t, mgl, srk, h)
 				if !younger {
 					w.settled()
 				}
@@ -372,6 +374,28 @@ func TestLostPacketIsReportedAtBothEnds(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+func checkNoCopyWhileFetching(t *testing.T, srk *balai, h domain.HandoffID) {
+	t.Helper()
+	_, _, _, copyErr := srk.service.OpenPacket(t.Context(), "MGL", string(h)+"04")
+	if !errors.Is(copyErr, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
+		t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", copyErr, srk.get(h).Packet)
+	}
+}
+
+// checkBothEndsKnowOfLoss waits until the sender mgl and the receiver srk show the packet as lost, and checks what their staff are told.
+func checkBothEndsKnowOfLoss(t *testing.T, mgl, srk *balai, h domain.HandoffID) {
+	t.Helper()
+	wait.For(t, "both ends to know", func() bool {
+		return srk.get(h).Packet == "lost" && srk.get(h).Trouble != "" && mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != ""
+	})
+	if !strings.Contains(srk.get(h).Trouble, "the balai that sends it") || !strings.Contains(mgl.get(h).Trouble, "cancel") {
+		t.Errorf("the sender reads %q, the other end %q", mgl.get(h).Trouble, srk.get(h).Trouble)
+	}
+	if !srk.told(ledger.Receive, h) {
+		t.Error("who recorded the arrival was not told")
 	}
 }
 

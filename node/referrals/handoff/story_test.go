@@ -40,16 +40,7 @@ func TestTransferMovesTheCaseFromOfferToHandover(t *testing.T) {
 		if c := mgl.theCase(id); c.State != domain.OnOffer {
 			t.Fatalf("the case is %s after the offer, want on offer", c.State)
 		}
-		in := srk.sees(h, "offered")
-		if in.Summary == nil {
-			t.Fatal("the destination has no summary")
-		}
-		if !strings.Contains(in.Summary.Reason, canary) {
-			t.Fatalf("the reason in the summary is %q, want the one that was offered", in.Summary.Reason)
-		}
-		if in.Summary.Initials != "K. R." {
-			t.Fatalf("the initials in the summary are %q, want K. R.", in.Summary.Initials)
-		}
+		checkOfferSummary(t, srk.sees(h, "offered"))
 		wait.For(t, "the delivery tick", func() bool { return !mgl.get(h).Ticks.Delivered.IsZero() })
 		if _, err := srk.service.Read(t.Context(), head, h); err != nil {
 			t.Fatal(err)
@@ -84,58 +75,89 @@ func TestTransferMovesTheCaseFromOfferToHandover(t *testing.T) {
 		if c := srk.theCase(there); c.State != domain.Open || c.Epoch != 2 {
 			t.Errorf("at the destination the case is %s in epoch %d, want open in 2", c.State, c.Epoch)
 		}
-		o2, err := mgl.cases.Get(t.Context(), head, id)
-		if err != nil {
-			t.Fatalf("read the case at the source: %v", err)
-		}
-		if o2.Case.State != domain.HandedOver {
-			t.Errorf("the case is %s at the source, want handed over", o2.Case.State)
-		}
-		if o2.Stub == nil {
-			t.Fatal("the source has no stub")
-		}
-		if o2.Stub.To != "SRK" {
-			t.Errorf("the stub names %s, want SRK", o2.Stub.To)
-		}
-		if !strings.Contains(o2.Stub.Contact, "0271") {
-			t.Errorf("the contact in the stub is %q, want the one from the handover record", o2.Stub.Contact)
-		}
-		notes, err := srk.cases.Notes(t.Context(), head, there, "", 50)
-		if err != nil {
-			t.Fatalf("list the notes at the destination: %v", err)
-		}
-		if len(notes.Items) != 2 {
-			t.Errorf("the destination has %d notes, want the first one and the addendum", len(notes.Items))
-		}
-		docs, err := srk.cases.Documents(t.Context(), head, there, "", 50)
-		if err != nil {
-			t.Fatalf("list the documents at the destination: %v", err)
-		}
-		if len(docs.Items) != 1 {
-			t.Fatalf("the destination has %d documents, want 1", len(docs.Items))
-		}
-		if _, r, err := srk.cases.OpenDocument(t.Context(), head, there, docs.Items[0].ID); err != nil {
-			t.Errorf("the document does not open: %v", err)
-		} else if err := r.Close(); err != nil {
-			t.Error(err)
-		}
+		checkStubAtSource(t, mgl, id)
+		checkFileAtDestination(t, srk, there)
 		if talk := mgl.get(h).Talk; talk[len(talk)-1].Form["condition"] != "filled in" {
 			t.Errorf("the handover record did not come back: %+v", talk)
 		}
-		if holds(gwa.disk, gwa.drawer, canary) {
-			t.Error("a third balai holds text of the case")
-		}
-		if !holds(srk.disk, srk.drawer, canary) {
-			t.Error("the destination lacks the text of the case")
-		}
-		for _, b := range w.balai {
-			for _, row := range b.rows {
-				if strings.Contains(string(row), canary) {
-					t.Fatalf("the ledger at %s holds plain text", b.code)
-				}
+		checkWhoHoldsCaseText(t, w, srk, gwa)
+	})
+}
+
+func checkOfferSummary(t *testing.T, in referral.Handoff) {
+	t.Helper()
+	if in.Summary == nil {
+		t.Fatal("the destination has no summary")
+	}
+	if !strings.Contains(in.Summary.Reason, canary) {
+		t.Fatalf("the reason in the summary is %q, want the one that was offered", in.Summary.Reason)
+	}
+	if in.Summary.Initials != "K. R." {
+		t.Fatalf("the initials in the summary are %q, want K. R.", in.Summary.Initials)
+	}
+}
+
+// checkStubAtSource checks that the case is handed over to SRK, and says whom to call there.
+func checkStubAtSource(t *testing.T, source *balai, id domain.CaseID) {
+	t.Helper()
+	o, err := source.cases.Get(t.Context(), head, id)
+	if err != nil {
+		t.Fatalf("read the case at the source: %v", err)
+	}
+	if o.Case.State != domain.HandedOver {
+		t.Errorf("the case is %s at the source, want handed over", o.Case.State)
+	}
+	if o.Stub == nil {
+		t.Fatal("the source has no stub")
+	}
+	if o.Stub.To != "SRK" {
+		t.Errorf("the stub names %s, want SRK", o.Stub.To)
+	}
+	if !strings.Contains(o.Stub.Contact, "0271") {
+		t.Errorf("the contact in the stub is %q, want the one from the handover record", o.Stub.Contact)
+	}
+}
+
+// checkFileAtDestination checks that the first note, the addendum and the document have arrived.
+func checkFileAtDestination(t *testing.T, destination *balai, id domain.CaseID) {
+	t.Helper()
+	notes, err := destination.cases.Notes(t.Context(), head, id, "", 50)
+	if err != nil {
+		t.Fatalf("list the notes at the destination: %v", err)
+	}
+	if len(notes.Items) != 2 {
+		t.Errorf("the destination has %d notes, want the first one and the addendum", len(notes.Items))
+	}
+	docs, err := destination.cases.Documents(t.Context(), head, id, "", 50)
+	if err != nil {
+		t.Fatalf("list the documents at the destination: %v", err)
+	}
+	if len(docs.Items) != 1 {
+		t.Fatalf("the destination has %d documents, want 1", len(docs.Items))
+	}
+	if _, r, err := destination.cases.OpenDocument(t.Context(), head, id, docs.Items[0].ID); err != nil {
+		t.Errorf("the document does not open: %v", err)
+	} else if err := r.Close(); err != nil {
+		t.Error(err)
+	}
+}
+
+// checkWhoHoldsCaseText checks that the text of the case is at its destination, and neither at a third balai nor in the ledger.
+func checkWhoHoldsCaseText(t *testing.T, w *world, destination, third *balai) {
+	t.Helper()
+	if holds(third.disk, third.drawer, canary) {
+		t.Error("a third balai holds text of the case")
+	}
+	if !holds(destination.disk, destination.drawer, canary) {
+		t.Error("the destination lacks the text of the case")
+	}
+	for _, b := range w.balai {
+		for _, row := range b.rows {
+			if strings.Contains(string(row), canary) {
+				t.Fatalf("the ledger at %s holds plain text", b.code)
 			}
 		}
-	})
+	}
 }
 
 // A person who came two days ago counts from then on, at both balai.

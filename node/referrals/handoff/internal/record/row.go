@@ -291,8 +291,9 @@ func latestTransferOf(tx domain.Tx, handle string) (latest Record, found bool, e
 	err = Each(tx, func(rec Record) (bool, error) {
 		isTransferOfCase := rec.Handle == handle && rec.Kind == referral.Transfer
 		heldFile := rec.Box == referral.Out || rec.Accepted
+		provesCustody := isTransferOfCase && heldFile
 		// A transfer that never reached the ledger has the event number 0, so it is never chosen.
-		if isTransferOfCase && heldFile && rec.Event > latest.Event {
+		if provesCustody && rec.Event > latest.Event {
 			latest = rec
 			found = true
 		}

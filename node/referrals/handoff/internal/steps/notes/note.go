@@ -55,19 +55,22 @@ func (svc *Service) PossibleNotes(tx domain.Tx, by domain.Actor, rec record.Reco
 func (svc *Service) CheckOwnNote(tx domain.Tx, rec record.Record, n referral.HandoffNote) error {
 	f := domain.Checker(n.Check())
 	dayOf := func(t time.Time) domain.Day { return domain.DayOf(t.In(svc.cfg.Zone)) }
-	switch planned, arrived := n.Kind == referral.NotePlanned, n.Kind == referral.NoteArrived; {
+	planned, arrived := n.Kind == referral.NotePlanned, n.Kind == referral.NoteArrived
+	isAfterDeadline := !rec.Deadline.IsZero() && n.When.After(rec.Deadline)
+	isUnconfirmedArrival := arrived && !n.SureOfTime
+	switch {
 	case len(f) > 0:
 	case !rec.MayAuthor(n.By, n.Kind) || !rec.NoteFitsStage(tx, n.Kind):
 		return ErrNoteNotNow
 	case planned && dayOf(n.When) < dayOf(n.At):
 		f.Addf("when", "is on a day that has passed")
-	case planned && !rec.Deadline.IsZero() && n.When.After(rec.Deadline):
+	case planned && isAfterDeadline:
 		f.Addf("when", "is after the deadline for the arrival")
 	case arrived && journey.IsInFuture(n.When, n.At):
 		f.Addf("when", "is in the future")
 	case arrived && dayOf(n.When) < dayOf(rec.EarliestEvent()):
 		f.Addf("when", "is before the offer was made")
-	case arrived && !n.SureOfTime && svc.isBeforePreviousStep(rec, n):
+	case isUnconfirmedArrival && svc.isBeforePreviousStep(rec, n):
 		return journey.ErrBeforePreviousStep
 	}
 	return domain.JoinFieldErrors(f...)
