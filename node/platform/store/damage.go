@@ -64,6 +64,22 @@ func (d *Damage) overlaps(from, to []byte) bool {
 	return slices.ContainsFunc(d.Gaps, func(g Gap) bool { return bytes.Compare(g.From, to) < 0 && bytes.Compare(from, g.To) < 0 })
 }
 
+// addWholeGap adds a gap over all rows of an owner, unless d has it.
+func (d *Damage) addWholeGap(owner string) {
+	whole := wholeGap(owner)
+	if !slices.ContainsFunc(d.Gaps, func(g Gap) bool { return bytes.Equal(g.From, whole.From) && bytes.Equal(g.To, whole.To) }) {
+		d.Gaps = append(d.Gaps, whole)
+	}
+}
+
+func (d *Damage) countCases() {
+	owners := map[string]bool{domain.NodeOwner: true}
+	for _, g := range d.Gaps {
+		owners[g.owner()] = true
+	}
+	d.Cases = len(owners) - 1 + d.Lost
+}
+
 func keyAfter(key []byte) []byte { return append(slices.Clip(key), 0) }
 
 // mayLack reports whether rows of an owner may be lost between two keys, without the second.
@@ -147,7 +163,9 @@ func (db *DB) replaceDamage(d *Damage, items []*item) error {
 	if db.capture != nil {
 		db.capture.size = maxCapture + 1 // the compaction under way lacks this, and gives up
 	}
+	db.fileMu.Lock() // a view that has read the earlier one must not begin on a later file
 	db.damage.Store(d)
+	db.fileMu.Unlock()
 	return nil
 }
 

@@ -49,7 +49,7 @@ type filling struct {
 	damage       *Damage
 	live, source *view
 	items        []*item
-	claimed      map[uint64]bool // the keys of db that have an owner
+	claimed      map[uint64]int // how many entries of db name each key
 	tables       map[table.Name]bool
 	mayBeOlder   bool
 	nodeKey      dataKey
@@ -99,9 +99,9 @@ func collectLostRows(ctx context.Context, db, source *DB, mayBeOlder bool) (*fil
 
 func (f *filling) findClaimedKeys() error {
 	owners, err := ownersByAge(f.live.file.cursor(f.live.rows))
-	f.claimed = map[uint64]bool{ownKey: true}
+	f.claimed = map[uint64]int{ownKey: 1}
 	for _, o := range owners {
-		f.claimed[o.at] = true
+		f.claimed[o.at]++
 	}
 	return err
 }
@@ -128,18 +128,26 @@ func (f *filling) fillOwner(owner string, sourceKey uint64) error {
 		if !f.isLost(owner, name) {
 			continue
 		}
-		version, text, err := f.source.open(cell{key: name, value: value, listed: true})
-		if err != nil {
+		if err := f.addRow(f.source, name, value, key); err != nil {
 			return err
 		}
-		sealed, _ := sealRow(f.live.db.pack, key.box, rowHead{version, key.no}, name, text, nil)
-		f.add(inRows, name, sealed)
 		f.Rows++
 		if t, _, _ := partsOfKey(string(name)); owner != domain.NodeOwner && !f.tables[t] {
 			f.tables[t] = true
 			f.add(inMeta, ownedKey(t), []byte{1})
 		}
 	}
+	return nil
+}
+
+// addRow adds a row of a view, sealed with key.
+func (f *filling) addRow(from *view, name, value []byte, key dataKey) error {
+	version, text, err := from.open(cell{key: name, value: value, listed: true})
+	if err != nil {
+		return err
+	}
+	sealed, _ := sealRow(f.live.db.pack, key.box, rowHead{version, key.no}, name, text, nil)
+	f.add(inRows, name, sealed)
 	return nil
 }
 
@@ -190,14 +198,18 @@ func (f *filling) keyFor(owner string, sourceKey uint64) (dataKey, error) {
 	if entry != nil {
 		no, _ = readKeyNo(entry) // the survey has checked its length
 	}
-	wrapped := f.live.stored(inKeys, keyNo(no))
-	switch own, _ := vault.Unwrap(keyPlace(no), wrapped); {
-	case entry == nil && !bytes.Equal(own, raw) && owner != domain.NodeOwner:
+	own, _ := vault.Unwrap(keyPlace(sourceKey), f.live.stored(inKeys, keyNo(sourceKey)))
+	hasSourceKey := bytes.Equal(own, raw)
+	switch {
+	case entry == nil && !hasSourceKey && owner != domain.NodeOwner:
 		return dataKey{}, nil
 	case entry == nil:
 		f.add(inRows, ownerKey(owner), keyNo(no))
-		f.claimed[no], f.MissingCases = true, max(0, f.MissingCases-1)
+		f.claimed[no], f.MissingCases = 1, max(0, f.MissingCases-1)
+	case hasSourceKey && f.claimed[sourceKey] == 0: // the entry is wrong, and the owner's documents need the key of the source
+		return f.returnToKey(owner, sourceKey, no)
 	}
+	wrapped := f.live.stored(inKeys, keyNo(no))
 	if wrapped == nil {
 		if wrapped, err = vault.Wrap(keyPlace(no), raw); err != nil {
 			return dataKey{}, fmt.Errorf("store: %w", err)
@@ -212,7 +224,7 @@ func (f *filling) keyFor(owner string, sourceKey uint64) (dataKey, error) {
 func (f *filling) dropUnclaimedKeys() {
 	cur := f.live.file.cursor(f.live.keys)
 	for number, _ := cur.Seek(nil); number != nil; number, _ = cur.Next() {
-		if no, _ := readKeyNo(number); !f.claimed[no] {
+		if no, _ := readKeyNo(number); f.claimed[no] == 0 {
 			f.add(inKeys, number, nil)
 			if no < f.source.keys.Sequence() { // the source would have a case that is as old
 				f.MissingCases = max(0, f.MissingCases-1)

@@ -215,6 +215,9 @@ func (db *DB) load() error {
 	if err := db.loadBallast(); err != nil {
 		return err
 	}
+	if err := (salvager{db}).restoreOwners(); err != nil {
+		return err
+	}
 	db.changes.from.Epoch = db.Stats().KeyEpoch
 	db.compactIfDue()
 	return nil

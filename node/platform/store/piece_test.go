@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"strings"
 	"testing"
@@ -17,6 +16,12 @@ import (
 
 // replay makes a store of the texts of pieces.
 func replay(t testing.TB, sealer *store.DB, texts ...[]byte) (store.Config, error) {
+	t.Helper()
+	return replayWithDocuments(t, sealer, t.TempDir(), texts)
+}
+
+// replayWithDocuments takes the documents from the store in dir.
+func replayWithDocuments(t testing.TB, sealer *store.DB, dir string, texts [][]byte) (store.Config, error) {
 	t.Helper()
 	recipient, identity, err := recoverykey.New()
 	if err != nil {
@@ -34,7 +39,14 @@ func replay(t testing.TB, sealer *store.DB, texts ...[]byte) (store.Config, erro
 				i++
 			}
 		},
-		Document: func(string, func(io.Reader) (bool, error)) error { return fs.ErrNotExist },
+		Document: func(name string, take func(io.Reader) (bool, error)) error {
+			content, file, err := store.SealedDocument(dir, name)
+			if err != nil {
+				return err
+			}
+			_, err = take(content)
+			return errors.Join(err, file.Close())
+		},
 	}, identity)
 	return c, err
 }

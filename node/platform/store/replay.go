@@ -44,7 +44,7 @@ func Replay(ctx context.Context, c Config, g Generation, recovery string) (Backu
 	if err != nil {
 		return BackupInfo{}, err
 	}
-	r := &replaying{restoring: &restoring{c: c.withDefaults(), head: header{Made: g.Made}}, documents: map[string]uint64{}}
+	r := newReplaying(&restoring{c: c.withDefaults(), head: header{Made: g.Made}})
 	info, err := r.build(func() (string, error) {
 		digest, err := r.pieces(ctx, g, string(identity))
 		if err != nil {
@@ -62,7 +62,12 @@ type replaying struct {
 	lacking   int
 	scratch   []byte
 
-	verifyOnly bool // documents are not stored
+	secondKeys map[uint64]secondKey // by number
+	verifyOnly bool                 // documents are not stored
+}
+
+func newReplaying(s *restoring) *replaying {
+	return &replaying{restoring: s, documents: map[string]uint64{}, secondKeys: map[uint64]secondKey{}}
 }
 
 func (r *replaying) pieces(ctx context.Context, g Generation, identity string) (digest string, err error) {
@@ -119,7 +124,7 @@ func (r *replaying) owner(key []byte, owner string) error {
 	case bytes.Equal(entry, key[:8]):
 		return nil
 	case entry != nil:
-		return fmt.Errorf("%w: an owner in it has two keys", errBackup)
+		return r.takeSecondKey(key, entry)
 	}
 	if err := r.takeKey(key); err != nil {
 		return err
@@ -154,7 +159,7 @@ func (r *replaying) takeDocuments(ctx context.Context, g Generation) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.documents)) {
 		no := r.documents[name]
-		if r.tx.Bucket(keysBucket).Get(keyNo(no)) == nil { // erased
+		if r.tx.Bucket(keysBucket).Get(keyNo(r.keptKey(no))) == nil { // erased
 			continue
 		}
 		err := g.Document(name, func(content io.Reader) (bool, error) { return r.document(ctx, name, no, content) })
@@ -180,11 +185,14 @@ func (r *replaying) document(ctx context.Context, name string, no uint64, conten
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return false, errors.Join(fileErr(err), os.Remove(path))
 	}
-	if scrubBlob(r.c.Vault, r.box, path) != nil {
+	if scrubBlob(r.c.Vault, r.documentBox, path) != nil {
 		return false, os.Remove(path)
 	}
 	r.made = append(r.made, path)
 	r.got.Blobs++
+	if r.keptKey(no) != no {
+		return true, r.resealDocument(name, r.secondKeys[no])
+	}
 	return true, nil
 }
 

@@ -317,6 +317,9 @@ func (s *restoring) takeRow(payload []byte) error {
 		}
 		return s.put(s.tx.Bucket(rowsBucket), key, value)
 	}
+	if s.skipsKeylessRow(owner, key, value) {
+		return nil
+	}
 	if err := s.tryRow(t, key, value); err != nil {
 		return err
 	}

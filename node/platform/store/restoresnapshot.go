@@ -25,7 +25,8 @@ type SnapshotDocuments struct {
 }
 
 func (s *restoring) readSnapshot(ctx context.Context, frames *frameReader, from SnapshotDocuments) (digest string, err error) {
-	r := &replaying{restoring: s, documents: map[string]uint64{}, verifyOnly: from.VerifyOnly}
+	r := newReplaying(s)
+	r.verifyOnly = from.VerifyOnly
 	digest, err = r.snapshotFrames(ctx, frames)
 	if err != nil {
 		return "", err
@@ -82,7 +83,7 @@ func (r *replaying) compressedPiece(dec *zstd.Decoder, payload []byte) error {
 }
 
 func (r *replaying) verifyDocument(ctx context.Context, name string, no uint64, content io.Reader) (good bool, err error) {
-	box, err := r.box(no)
+	box, err := r.documentBox(no)
 	if err != nil {
 		return false, err
 	}

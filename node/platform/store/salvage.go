@@ -35,7 +35,10 @@ func (s salvager) runAsChore(ctx context.Context) error {
 		if old, err = s.replaceOpenFile(); errors.Is(err, ErrDamaged) {
 			_ = s.db.fail(err)
 		}
-		return err
+		if err != nil {
+			return err
+		}
+		return s.restoreOwners()
 	})
 	if old != nil {
 		err = errors.Join(err, old.Close()) // waits for its views

@@ -184,9 +184,9 @@ func (s *survey) endBreak(next []byte) {
 	}
 }
 
-// settleEntries drops the entries that name the key of another owner's rows, and counts the others in.
+// settleEntries drops the entries that name the store's own key or that of another owner's rows, and counts the others in.
 func (s *survey) settleEntries() {
-	claimed := map[uint64]bool{}
+	claimed := map[uint64]bool{ownKey: true}
 	for owner := range s.hasRows {
 		claimed[s.entries[owner]] = true
 	}
@@ -222,11 +222,7 @@ func (s *survey) damage(earlier *Damage, now time.Time) *Damage {
 	}
 	s.placeLostRows(d, unnamed, lost > d.Lost && len(s.breaks) > 0)
 	d.Lost = max(d.Lost, lost)
-	owners := map[string]bool{domain.NodeOwner: true}
-	for _, g := range d.Gaps {
-		owners[g.owner()] = true
-	}
-	d.Cases = len(owners) - 1 + d.Lost
+	d.countCases()
 	return d
 }
 

@@ -112,8 +112,8 @@ func (u *update) createOwnerKey(owner string) (dataKey, error) {
 func (v *view) storedKey(owner string) (dataKey, error) {
 	entry := v.stored(inRows, ownerKey(owner))
 	if entry == nil {
-		// A case whose encryption key was lost to disk damage must not look like a new case, or it would get a second key.
-		if v.isLostOwner(owner) {
+		// A case, or the node itself, whose encryption key was lost to disk damage must not look new, or it would get a second key.
+		if v.mayLack(owner, ownerKey(owner), keyAfter(ownerKey(owner))) {
 			return dataKey{}, ErrDamaged
 		}
 		return dataKey{}, v.file.outcome(nil)
