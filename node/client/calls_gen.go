@@ -992,19 +992,19 @@ func (c *Client) SendBack(ctx context.Context, id string, in Objection) (SentBac
 }
 
 // ListServices calls GET /api/v1/cases/{id}/services.
-// List: a service that was given; before a plan is approved only K1; newest first.
+// List: a service that was given; newest first.
 func (c *Client) ListServices(ctx context.Context, id string) (Page[RecordService], error) {
 	return call[Page[RecordService]](ctx, c, Request{Method: "GET", Path: "/api/v1/cases/" + segment(id) + "/services"})
 }
 
 // AddService calls POST /api/v1/cases/{id}/services.
-// Add a service that was given; before a plan is approved only K1.
+// Add a service that was given.
 func (c *Client) AddService(ctx context.Context, id string, in Service) (RecordService, error) {
 	return call[RecordService](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/services", Body: in})
 }
 
 // EditService calls PUT /api/v1/cases/{id}/services/{row}.
-// Correct a service that was given; before a plan is approved only K1.
+// Correct a service that was given.
 func (c *Client) EditService(ctx context.Context, id string, row string, version uint64, in Service) (RecordService, error) {
 	return call[RecordService](ctx, c, Request{Method: "PUT", Path: "/api/v1/cases/" + segment(id) + "/services/" + segment(row), IfMatch: ETag(version), Body: in})
 }

@@ -43,8 +43,7 @@ func (a careCalls) careRoutes() {
 	earlierAidRoutes(r, records)
 	sheets := records.Kept()
 	recordRoutes(r, sheets.Conferences, "conferences", "Conference", domain.WriteCase, "a case conference (pembahasan kasus)")
-	recordRoutes(r, sheets.Services, "services", "Service", domain.AddToCase,
-		"a service that was given; before a plan is approved only K1")
+	recordRoutes(r, sheets.Services, "services", "Service", domain.AddToCase, "a service that was given")
 	recordRoutes(r, sheets.Provisions, "provisions", "Provision", domain.AddToCase, "an assistive device or a training on its way")
 	recordRoutes(r, sheets.Incidents, "incidents", "CaseIncident", domain.AddToCase, "something out of the ordinary (kejadian khusus)")
 	recordRoutes(r, sheets.Civil, "civil-papers", "CivilPaper", domain.AddToCase, "a paper of the civil registry (adminduk)")
