@@ -421,7 +421,7 @@ func TestABreachReadsTheWholeTrail(t *testing.T) {
 
 func TestPrivacyConfigSaysAllThatIsMissing(t *testing.T) {
 	_, err := privacy.New(privacy.Config{})
-	if err == nil || !strings.HasSuffix(err.Error(), ": Accounts, Forget, Shred, Zone") {
+	if err == nil || !strings.HasSuffix(err.Error(), ": Accounts, RemoveFromIndex, Shred, Zone") {
 		t.Errorf("built of nothing: %v", err)
 	}
 }

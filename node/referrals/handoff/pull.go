@@ -141,7 +141,7 @@ func (event pulledEvent) handoffID() domain.HandoffID {
 }
 
 // pullBatch applies a batch of ledger events, and stores the last one as the new cursor in the same transaction.
-func (svc *Service) pullBatch(ctx context.Context, cursor replica.Cursor, batch []ledger.Event) error {
+func (svc *Service) pullBatch(ctx context.Context, from replica.Cursor, batch []ledger.Event) error {
 	events, err := svc.relevantEvents(batch)
 	if err != nil {
 		return err
@@ -167,8 +167,8 @@ func (svc *Service) pullBatch(ctx context.Context, cursor replica.Cursor, batch 
 		if err != nil {
 			return err
 		}
-		if current != cursor {
-			return fmt.Errorf("the cursor moved from %d to %d meanwhile", cursor.N, current.N)
+		if current != from {
+			return fmt.Errorf("the cursor moved from %d to %d meanwhile", from.N, current.N)
 		}
 		for _, event := range events {
 			if err := svc.applyEvent(tx, event); err != nil {
