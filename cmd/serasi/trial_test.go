@@ -13,6 +13,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/cluster/health"
 	"serasi/node/tests/nodetest/hosts"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
@@ -67,6 +68,7 @@ func typeTrial(t *testing.T, srk, mgl *typist) {
 	}
 	srk.first, mgl.first = blocks[0][1], blocks[0][1]
 	var last string
+	var unheardFor time.Duration // at most, from the admission of MGL to its first word
 	nodes := map[string]*hosts.Terminal{}
 	for _, block := range blocks[1:] {
 		for line := range strings.Lines(block[1]) {
@@ -92,8 +94,13 @@ func typeTrial(t *testing.T, srk, mgl *typist) {
 			case strings.Contains(line, "handoff list"): // likewise
 				who.until("received", "serasi --dir srk handoff list --state received")
 			}
-			last = who.open(line).Ends(exit.OK)
+			began := time.Now()
+			last = who.run(line)
 			expectNoAlarm(t, line, last)
+			if strings.Contains(line, "approve MGL") {
+				who.until("MGL .*(connected|slow)", "serasi --dir srk member list")
+				unheardFor = time.Since(began)
+			}
 		}
 	}
 	if !regexp.MustCompile(`(?s)SRK-\d{4}-00001.*Paimin`).MatchString(last) {
@@ -101,8 +108,16 @@ func typeTrial(t *testing.T, srk, mgl *typist) {
 	}
 	srk.until(`"owner": "SRK"`, "serasi --dir srk case custody Paimin -o json")
 	for line, n := range nodes {
-		expectNoAlarm(t, line, n.Screen())
+		expectNoAlarm(t, line, withoutTrueSilence(n.Screen(), unheardFor))
 	}
+}
+
+// withoutTrueSilence drops one warning if the machine was so slow that MGL had indeed not answered in time.
+func withoutTrueSilence(screen string, unheardFor time.Duration) string {
+	if unheardFor <= (health.Facts{}).SilenceLimit() {
+		return screen
+	}
+	return strings.Replace(screen, "level=WARN msg=health code=peer.silent severity=warning about=MGL", "", 1)
 }
 
 // alarming leaves out the findings about the machine, which are true if the tests keep it busy.
@@ -178,11 +193,20 @@ func (d *typist) open(line string) *hosts.Terminal {
 	return p
 }
 
-// run types a line and answers until it has ended well.
-func (d *typist) run(line string) {
+// run types a line, answers until it has ended well, and returns the screen. A step of a handoff waits only
+// some seconds for the step before it, so on a slow machine it has to be typed again.
+func (d *typist) run(line string) string {
 	d.t.Helper()
-	d.open(line).Ends(exit.OK)
+	for giveUp := time.Now().Add(wait.Minute()); ; {
+		p := d.open(line)
+		isTooEarly := p.Wait() == exit.Failed && waitedInVain.MatchString(p.Screen())
+		if !isTooEarly || time.Now().After(giveUp) {
+			return p.Ends(exit.OK)
+		}
+	}
 }
+
+var waitedInVain = regexp.MustCompile(`(?s)waiting a moment.*no handoff waits for this step`)
 
 // until repeats a command until what it writes fits a pattern.
 func (d *typist) until(pattern, line string) {
@@ -193,7 +217,7 @@ func (d *typist) until(pattern, line string) {
 		if fits.Match(out) {
 			return
 		}
-		if time.Since(began) > 2*time.Minute {
+		if time.Since(began) > 2*wait.Minute() {
 			d.t.Fatalf("%s: gave up waiting for %s: %v\n%s", line, pattern, err, out)
 		}
 	}

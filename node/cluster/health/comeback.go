@@ -32,11 +32,11 @@ func (w *Watcher) noteComebacks(f Facts) {
 		w.leaderless = f.Now
 	}
 	isMajorityBack := !lacksMajority && domain.Elapsed(f.Now, w.leaderless) < f.settleTime()
-	hasJustStarted := f.Up > 0 && f.Up < f.settleTime()
 	comebacks := map[domain.BalaiCode]comeback{}
 	for i, p := range f.Peers {
 		comebacks[p.Code] = w.comebackOf(f, p)
-		f.Peers[i].Returned = hasJustStarted || domain.Elapsed(f.Now, comebacks[p.Code].at) < f.settleTime()
+		isNew := p.listenedTo(f) > 0 && p.listenedTo(f) < f.settleTime()
+		f.Peers[i].Returned = isNew || domain.Elapsed(f.Now, comebacks[p.Code].at) < f.settleTime()
 		switch {
 		case f.Peers[i].Returned:
 			f.Peers[i].Said = p.Said.without(ofBeingCutOff)

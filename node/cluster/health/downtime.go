@@ -167,5 +167,5 @@ func (p Peer) goneSince(f Facts) time.Time {
 	if age, _ := p.heard(); age < 0 && p.Lost.IsZero() && p.hasShutDown() {
 		return earliest(p.Said.At, f.Now)
 	}
-	return cmp.Or(p.lastHeard(f), f.Now.Add(-f.Up))
+	return cmp.Or(p.lastHeard(f), f.Now.Add(-p.listenedTo(f)))
 }

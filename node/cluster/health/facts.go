@@ -181,6 +181,8 @@ type Peer struct {
 	Relays    []domain.BalaiCode `json:"Carriers"`
 	Carries   bool               // it can be dialled, and offers to carry
 
+	Listed time.Duration // since this node learnt that it is a member; 0: since before this node started
+
 	Incarnation uint32    // 0: not known
 	Lost        time.Time // when it fell silent while this node listened, perhaps before a restart
 	Returned    bool      // it has been heard again, or this node has listened, for only a short time

@@ -38,14 +38,18 @@ func (p Peer) heard() (age time.Duration, way string) {
 	return -1, ""
 }
 
+// listenedTo is for how long this node could have heard p, or 0 if that is long enough. A new member is not
+// expected to speak before its admission.
+func (p Peer) listenedTo(f Facts) time.Duration { return cmp.Or(p.Listed, f.Up) }
+
 // quiet is for how long nothing came from p at first hand.
 func (p Peer) quiet(f Facts) time.Duration {
 	age, _ := p.heard()
 	switch {
 	case age >= 0:
 		return age
-	case f.Up > 0:
-		return f.Up
+	case p.listenedTo(f) > 0:
+		return p.listenedTo(f)
 	}
 	return math.MaxInt64
 }

@@ -44,6 +44,7 @@ func (rt *FederationRuntime) AddFacts(handoffs handoff.Status, f *health.Facts) 
 			Code:      domain.BalaiCode(p.ID),
 			Ledger:    -1,
 			Gossip:    -1,
+			Listed:    rt.listedFor(p.ID),
 			Leads:     string(st.Leader) == p.ID,
 			Alive:     p.State != federation.Away,
 			RoundTrip: p.RoundTrip,
@@ -78,14 +79,14 @@ func (rt *FederationRuntime) AddFacts(handoffs handoff.Status, f *health.Facts) 
 			x.MissedBy, x.Missed = reporter, domain.Since(report.At, heard)+max(time.Second, domain.Since(f.Now, report.At))
 		}
 		if r, in := raft[ledger.NodeID(p.ID)]; in {
-			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, r.Astray
+			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, min(r.Astray, x.Listed)
 		}
 		if isNew {
 			introduced, _ := rt.endpoint.Registry().Find(p.ID)
 			x.Voter = introduced.Voter
 		}
 		if x.Missed == 0 && rt.rollCall.misses(p.ID) {
-			x.MissedBy, x.Missed = f.Balai, cmp.Or(p.Quiet, f.Up)
+			x.MissedBy, x.Missed = f.Balai, cmp.Or(p.Quiet, x.Listed)
 		}
 		if x.Leads && st.LastContact >= 0 {
 			x.Ledger = st.LastContact

@@ -48,6 +48,7 @@ type FederationRuntime struct {
 	versions  sync.Map                               // the program version that each other balai last reported, by balai code
 	asked     sync.Map                               // when this node last asked each other balai for its status, by balai code
 	positions sync.Map                               // the newest ledger event that each other balai has reported having, by balai code
+	listed    sync.Map                               // when the registry got each member from the ledger, by its code
 	reopening atomic.Bool                            // true once the node is about to close and open again
 	// held while updating the stored invitations of new balai that still wait for the ledger or were withdrawn
 	deferring sync.Mutex

@@ -47,6 +47,7 @@ func (rt *FederationRuntime) trustMembers() error {
 		t.serial, t.members = serial, rt.members()
 		rt.loadCharter()
 		t.peers = rt.takeKeys(t.members)
+		rt.noteListed(t.peers)
 	}
 	if t.members == nil {
 		return nil
@@ -55,6 +56,24 @@ func (rt *FederationRuntime) trustMembers() error {
 	peersErr := rt.endpoint.Registry().Set(t.peers)
 	keysErr := rt.adoptKeys(t.members)
 	return errors.Join(peersErr, keysErr)
+}
+
+// noteListed notes the time for the active peers that the registry is about to get.
+func (rt *FederationRuntime) noteListed(peers []link.Peer) {
+	for _, p := range peers {
+		if _, isListed := rt.endpoint.Registry().Find(p.ID); p.Active && !isListed {
+			rt.listed.Store(p.ID, time.Now())
+		}
+	}
+}
+
+// listedFor is for how long this run has known a member. It is never 0.
+func (rt *FederationRuntime) listedFor(code string) time.Duration {
+	since := rt.since
+	if at, isNoted := rt.listed.Load(code); isNoted {
+		since = at.(time.Time)
+	}
+	return max(time.Since(since), 1)
 }
 
 // trustedMembers is what trustMembers last read from the ledger.

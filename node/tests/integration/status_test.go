@@ -74,6 +74,38 @@ func checkOneOutage(c *nodetest.Cluster, victim *nodetest.Balai, off time.Durati
 	}
 }
 
+// The other nodes have run for longer than a member may be silent.
+func TestANewMemberIsSilentOnlyFromItsAdmission(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nil, "SRK", "MGL")
+		gwa, _ := c.Newcomer("GWA")
+		gwa.Stop()
+		c.Balai = c.Balai[:2] // GWA stays off
+		virtual.Sleep(3 * time.Minute)
+		began := time.Now()
+		c.Approve(c.Of("SRK"), "GWA")
+		for range 5 {
+			virtual.Sleep(3 * time.Second)
+			for _, b := range c.Balai {
+				if blames(b, "GWA") {
+					t.Fatalf("%v after the admission %s blames the new member: %+v", time.Since(began), b.Code, watchAt(b).Incidents)
+				}
+			}
+		}
+		for _, b := range c.Balai {
+			c.WaitFor(b.Code+" to miss the new member", func() bool { return b.Checkup().Has("peer.silent") })
+		}
+		c.Check()
+	})
+}
+
+// blames reports whether b finds a fault with another member, in its checkup or on the page Health.
+func blames(b *nodetest.Balai, code domain.BalaiCode) bool {
+	member, _ := watchAt(b).Of(code)
+	isAbout := func(x health.Finding) bool { return x.Balai == code }
+	return len(member.Findings) > 0 || slices.ContainsFunc(b.Checkup().Findings, isAbout)
+}
+
 func TestTheMemberListShowsNoLagThatDoesNotExist(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")

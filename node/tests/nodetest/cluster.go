@@ -375,6 +375,16 @@ func (c *Cluster) signature(m membership.Motion) membership.Signature {
 	return s
 }
 
+// Approve has the officer approve a newcomer, and does not wait for its node.
+func (c *Cluster) Approve(through *Balai, code string) {
+	c.T.Helper()
+	var motion membership.Motion
+	through.Must("admin", http.MethodGet, "/members/"+code+"/motion?act=activate", nil, &motion)
+	c.ordered("approve "+code, func() error {
+		return through.Do("admin", http.MethodPost, "/members/"+code+"/approve", c.signature(motion), nil)
+	})
+}
+
 // Decide has the officer decide about a member: suspend or revoke.
 func (c *Cluster) Decide(through *Balai, act, code string) {
 	c.T.Helper()
