@@ -21,6 +21,7 @@ import (
 type runningDemo struct {
 	startPage, dir string
 	output         *bufio.Scanner
+	ended          chan struct{} // closed when the process has ended
 
 	// After awaitAll:
 	Password string
@@ -30,27 +31,42 @@ type runningDemo struct {
 
 // startDemo returns when the start page is open. The demo runs until the test ends.
 func startDemo(t *testing.T, program string, flags ...string) *runningDemo {
-	demo := &runningDemo{dir: filepath.Join(t.TempDir(), "demo")}
+	demo := &runningDemo{dir: filepath.Join(t.TempDir(), "demo"), ended: make(chan struct{})}
 	cmd := exec.CommandContext(t.Context(), program, "demo", "--dir", demo.dir, "--port", "0", "--lang", "en")
 	cmd.Args = append(cmd.Args, flags...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	out, err := cmd.StdoutPipe()
+	out, in, err := os.Pipe() // Wait would close a StdoutPipe before its last lines are read
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd.Stderr = cmd.Stdout
+	cmd.Stdout, cmd.Stderr = in, in
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+	_ = in.Close() // the demo has its own
+	go func() {
+		defer close(demo.ended)
+		_ = cmd.Wait() // it is interrupted in the end
+	}()
 	demo.output = bufio.NewScanner(out)
 	t.Cleanup(func() {
 		for demo.output.Scan() {
 			t.Log(demo.output.Text())
 		}
-		_ = cmd.Wait() // it was interrupted
+		<-demo.ended
+		_ = out.Close()
 	})
 	demo.startPage = regexp.MustCompile(`http://\S+`).FindString(demo.awaitLine(t, "The start page is open"))
 	return demo
+}
+
+func (demo *runningDemo) mustRun(t testing.TB) {
+	t.Helper()
+	select {
+	case <-demo.ended:
+		t.Fatal("the demo has ended; its last lines follow")
+	default:
+	}
 }
 
 func (demo *runningDemo) awaitLine(t *testing.T, words string) string {
@@ -103,7 +119,7 @@ func TestTheStoriesOfTheDemo(t *testing.T) {
 // playDemo starts a demo, and plays each story in the language that goes with its English title.
 func playDemo(t *testing.T, program string, languageOf func(title string) string) {
 	demo := startDemo(t, program, "--year")
-	v := &visitor{tab: openAt(t, demo.startPage)}
+	v := &visitor{tab: openAt(t, demo.startPage), demo: demo}
 	v.visit("/?lang=en")
 	v.see("SERASI", "To start afresh", demo.dir)
 	var stories []struct {
@@ -132,6 +148,7 @@ func playDemo(t *testing.T, program string, languageOf func(title string) string
 				}
 				v.seeFinished(story)
 			})
+			demo.mustRun(t)
 		}
 	}
 	v.in(t)
@@ -194,6 +211,7 @@ func (v *visitor) storyOrder() (order []int) {
 // A visitor follows the stories.
 type visitor struct {
 	*tab
+	demo *runningDemo
 	lang string
 	near string // what the step last said to look for
 }
@@ -244,6 +262,7 @@ func (v *visitor) awaitStory(button string) {
 	v.t.Helper()
 	isOpen := false
 	for left := wait.Patience(10 * time.Minute); v.js("!"+button+".disabled", &isOpen) != nil || !isOpen; {
+		v.demo.mustRun(v.t)
 		if !left.Rest(0, 200*time.Millisecond) {
 			v.t.Fatalf("the story never opens:\n%s", v.text())
 		}
