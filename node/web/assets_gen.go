@@ -5,7 +5,7 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile    = "/aset/app.21f2e9663d1f.css"
-	scriptFile   = "/aset/app.d11ca1f21bf3.js"
+	scriptFile   = "/aset/app.87f9acb36de6.js"
 	onDemandFile = "/aset/app-more.f1af78c897e0.js"
 )
 

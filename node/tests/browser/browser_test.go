@@ -604,9 +604,20 @@ func (p *tab) value(name string) (s string) {
 	return s
 }
 
-// forget drops the cookies of the tab, as a session that ended does.
+// forget leaves the page and drops the cookies of the tab. A signed-in page that stayed open would close itself at any moment.
 func (p *tab) forget() {
 	p.t.Helper()
+	p.visit("/tutup") // it watches no session
+	p.dropCookies()
+}
+
+// dropCookies keeps the page, which must not watch its session: see stopUpdates.
+func (p *tab) dropCookies() {
+	p.t.Helper()
+	var isWatching bool
+	if p.must("!!document.body.dataset.live && !window.isStuck", &isWatching); isWatching {
+		p.t.Fatalf("%s would close itself at any moment without its cookie", p.where())
+	}
 	if p.driver != nil {
 		p.check(p.driver.do(deleteCookies, nil))
 		return

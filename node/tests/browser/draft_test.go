@@ -36,9 +36,9 @@ func TestNothingTypedIsLost(t *testing.T) {
 	}
 
 	// The session ends behind the page, which does not hear of it on a slow network; the form is sent without it.
-	p.must("void (window.fast = fetch, fetch = (...all) => `${all[0]}`.startsWith('/perubahan') ? new Promise(() => {}) : fast(...all))", nil)
+	p.stopUpdates()
 	p.fill("text", halfTyped+" lagi")
-	p.forget()
+	p.dropCookies()
 	p.submit()
 	p.see("Tulisan Anda tidak hilang")
 	p.fill("login", "worker")
@@ -54,6 +54,14 @@ func TestNothingTypedIsLost(t *testing.T) {
 		t.Errorf("what was sent is still a draft: %q", got)
 	}
 	p.quiet()
+}
+
+// stopUpdates returns once the page waits for an update that never comes. It asks for one at a time, so no other is on its way.
+func (p *tab) stopUpdates() {
+	p.t.Helper()
+	p.must(`void (window.fast = fetch, fetch = (...all) =>
+		String(all[0]).startsWith('/perubahan') ? new Promise(() => { window.isStuck = true; }) : fast(...all))`, nil)
+	p.waitFor("the page to ask in vain", "dispatchEvent(new Event('online')) && !!window.isStuck")
 }
 
 func TestAnotherFormOfThePageWaitsForTheLastWords(t *testing.T) {

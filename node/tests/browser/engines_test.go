@@ -85,7 +85,6 @@ func (p *tab) become(b *nodetest.Balai, login string) {
 
 func (p *tab) becomeAtOrigin(login string) {
 	p.t.Helper()
-	p.visit("/tampilan")
 	p.forget()
 	if login != "" {
 		p.signIn(login)

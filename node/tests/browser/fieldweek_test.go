@@ -166,7 +166,7 @@ func (p fieldPhone) upload(b *nodetest.Balai, network *fieldNetwork) {
 	sendUntil := func(words string) {
 		p.waitFor(words, "dispatchEvent(new Event('online')) && document.body.innerText.includes("+quote(words)+")")
 	}
-	p.forget()
+	p.dropCookies()
 	network.setLimit(2)
 	network.off.Store(false)
 	sendUntil("Masuk dulu")

@@ -215,7 +215,7 @@ func (b *pilotBalai) browse(m *staffMember, link string) *tab {
 	}
 	p.visit(strings.TrimPrefix(link, p.origin))
 	if p.where() == "/masuk" {
-		p.forget()
+		p.dropCookies()
 		p.visit("/masuk")
 		p.fill("login", m.login)
 		m.prove()

@@ -66,7 +66,7 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 	p.fill("text", "Hanya latihan")
 	p.press("Simpan kunjungan")
 
-	p.forget() // a session does not last through a day in the field
+	p.dropCookies() // a session does not last through a day in the field
 	for i, visit := range [][2]string{{siti.Number, "Atapnya bocor"}, {"siti aminah", "Cucunya demam"}} {
 		p.visit("/lapangan")
 		p.fill("who", visit[0])

@@ -190,6 +190,43 @@ func TestAnOpenPageOutlastsAProxysErrorsAndStopsAtARefusal(t *testing.T) {
 	}
 }
 
+// The page learns that its cookie is gone while the sign-in page is still on its way.
+func TestASlowSignOutEndsAtTheSignIn(t *testing.T) {
+	t.Parallel()
+	needBrowser(t)
+	node, err := url.Parse(startChecked(t, "SRK").Of("SRK").URL())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var isSlow atomic.Bool
+	covered, noteCovered := context.WithCancel(t.Context())
+	defer noteCovered()
+	forward := httputil.NewSingleHostReverseProxy(node)
+	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch {
+		case r.URL.Path == "/covered":
+			noteCovered()
+			return
+		case r.URL.Path == "/perubahan" && len(r.CookiesNamed("serasi-SRK")) > 0: // it would be told that the session has ended
+			w.WriteHeader(http.StatusBadGateway)
+			return
+		case r.URL.Path == "/masuk" && isSlow.Load():
+			<-covered.Done()
+		}
+		forward.ServeHTTP(w, r)
+	}))
+	t.Cleanup(proxy.Close)
+	p := openAt(t, proxy.URL)
+	p.signIn("worker")
+	isSlow.Store(true)
+	p.must(seemVisible, nil)
+	p.must("void addEventListener('covered', () => setTimeout(() => fetch('/covered'), 100))", nil)
+	p.leave(func() { p.must("void setTimeout(() => document.querySelector('.menu form button').click())", nil) })
+	if at := p.address(); at != "/masuk" {
+		t.Errorf("the sign-out ends at %s, want /masuk", at)
+	}
+}
+
 // A sharedDesk is one browser that a nurse and a carer use in turn.
 type sharedDesk struct {
 	*nodetest.Balai

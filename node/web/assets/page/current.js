@@ -6,7 +6,7 @@ import {inbox, setInbox} from './inbox.js';
 import {loadOnDemand, onDemand} from './load.js';
 import {isIdle, isLocked, noteTyping, requestLock, setTimeLeft} from './lock.js';
 import {isRefusal, request} from './request.js';
-import {leaveWithoutAsking} from './unsaved.js';
+import {leaveWithoutAsking, mayBeLeaving} from './unsaved.js';
 
 /**
  * The node's answer: see pageUpdate in updates.go.
@@ -20,6 +20,9 @@ const reportTypingEvery = 30000, checkCoverEvery = 1000;
 
 /** A locked session takes no drafts, so the other tabs give the tab in which the lock was pressed this long to save. */
 const timeForDrafts = 1000;
+
+/** A sign-out deletes the cookie before the next page has come. Closing this page meanwhile would cancel that one. */
+const timeToLeave = 15000;
 
 /** The user for whom the page was drawn. */
 const user = new URLSearchParams(data.live?.split('?')[1]).get('untuk');
@@ -77,7 +80,8 @@ async function followSession(session) {
   const shown = /** @type {HTMLElement} */ (cover);
   if (session === 'gone') {
     leaveWithoutAsking();
-    location.replace(onDemand?.wasUsed(shown) ? '/' : '/tutup?sesi=lain');
+    if (onDemand?.wasUsed(shown)) location.replace('/');
+    else setTimeout(() => location.replace('/tutup?sesi=lain'), mayBeLeaving ? timeToLeave : 0);
     return;
   }
   await (await loadOnDemand()).fillCover(shown, session === 'locked');

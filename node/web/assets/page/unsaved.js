@@ -12,6 +12,9 @@ const typedIn = new Set(/** @type {Box[]} */ (isAnswer ? all('textarea') : []));
 let sending = null;
 let mayAsk = true, hasAgreed = false;
 
+/** The page has begun to go to another one. It stays if that is a download or the user stops it, and no event tells. */
+export let mayBeLeaving = false;
+
 export function leaveWithoutAsking() { mayAsk = false; }
 
 /** A line of text counts as prose from three words on. @param {Box} box */
@@ -48,6 +51,7 @@ addEventListener('input', e => {
 addEventListener('submit', e => {
   if (e.defaultPrevented) return;
   sending = e.target;
+  mayBeLeaving = true;
   if (!data.live && e.submitter?.hasAttribute('data-quick')) leaveWithoutAsking();
 });
 
@@ -71,6 +75,7 @@ addEventListener('beforeunload', e => {
     e.returnValue = true; // Chrome before 119 needs it.
     dispatchEvent(new Event('mayresend'));
   }
+  mayBeLeaving = true;
   hasAgreed = false;
   sending = null; // If the user stays, the form was not sent.
 });
