@@ -88,7 +88,8 @@ func (k *desk) run(attended bool, args ...string) int {
 	ctx, cancel := context.WithTimeout(k.d.t.Context(), 20*time.Minute)
 	defer cancel()
 	k.interrupt, k.screen = cancel, ""
-	k.d.Revive() // as serasi run does
+	virtual.Sleep(time.Second) // a node that has just started may hear of its revert, and is reopened while the admin types
+	k.d.Revive()               // as serasi run does
 	k.d.t.Logf("%s$ serasi %s", k.Code, strings.Join(args, " "))
 	a := newApp(append(args, "--lang=en", "--dir="+k.Dir), k, k, k)
 	a.Attended = attended

@@ -123,9 +123,7 @@ func testARevocationOutlivesEveryWayBack(t *testing.T) {
 	n := beforeTheRevocations(t, mgl)
 	file := mgl.Backup()
 	mgl.WaitKept()
-	mgl.Stop()
-	image := mgl.Image()
-	mgl.Start()
+	image := mgl.ImageUnknownToLedger()
 	if undone := n.undone(); len(undone) != 11 {
 		t.Fatalf("before anybody said no, only these do not hold: %q", undone)
 	}

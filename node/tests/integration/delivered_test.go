@@ -357,12 +357,10 @@ func TestACopiedFolderHearsAllAgain(t *testing.T) {
 }
 
 func testACopiedFolderHearsAllAgain(t *testing.T) {
-	p := newPostRound(t)
+	p := postRoundOf(t, nodetest.StartWithSeats(t, 1, nil, "SRK", "MGL", "GWA"))
 	p.order("90 cm")
 	p.shows(p.srk, "none", "90 cm taken")
-	p.mgl.Stop()
-	copied := p.mgl.Image()
-	p.mgl.Start()
+	copied := p.mgl.ImageUnknownToLedger() // a node that a voter finds reverted hears nothing until it has rejoined
 	p.pass("kursi")
 	p.shows(p.mgl, "none", "90 cm", "kursi waiting")
 	p.mgl.Stop()

@@ -92,9 +92,7 @@ func TestARevertedMachineGetsWhatItHasLostAgain(t *testing.T) {
 		var orders []string
 		for _, measures := range []string{"90 cm", "95 cm"} {
 			p.mgl.WaitKept()
-			p.mgl.Stop()
-			image := p.mgl.Image()
-			p.mgl.Start()
+			image := p.mgl.ImageUnknownToLedger()
 			p.order(measures)
 			orders = append(orders, measures)
 			p.shows(p.mgl, "none", orders...)

@@ -20,7 +20,7 @@ import (
 
 const laterPassword = "kata sandi yang lebih baru"
 
-// A revertedBalai has backup peers and no vote, so that only they can tell it of a revert.
+// A revertedBalai has backup peers and no vote. Only they can tell it of a revert, unless it was restarted after the snapshot.
 type revertedBalai struct {
 	*nodetest.Balai
 	t     *testing.T
@@ -37,10 +37,19 @@ func newRevertedBalai(t *testing.T) *revertedBalai {
 func (r *revertedBalai) takeSnapshot() {
 	r.file = r.Backup()
 	r.WaitKept()
-	r.Stop()
-	r.image = r.Image()
-	r.Start()
+	r.image = r.ImageUnknownToLedger()
 	r.WaitKept()
+}
+
+// showVoterLaterState makes sure that the voter notices a revert to the snapshot too.
+func (r *revertedBalai) showVoterLaterState() {
+	srk := r.c.Of("SRK")
+	decline(r.c, srk, r.c.Of("GWA"), srk.Open("Sesudah snapshot", nil).ID)
+	r.WaitLevel()
+	r.Stop()
+	r.Start()
+	r.WaitLevel()
+	r.c.CutOneWay("SRK", r.Code) // else the leader might fill the gap in its log before it has asked
 }
 
 // revert stops the node without waiting for its backup peers.
@@ -240,7 +249,6 @@ func TestRevertedVoterSuspendsOnceForEachRevert(t *testing.T) {
 			gwa.PutBackUnreviewed(image)
 			gwa.Start()
 			c.WaitFor("GWA to notice", func() bool {
-				c.Revive() // it opens again if the first verdict shows the revert; a later one finds it running
 				checkup := gwa.Checkup()
 				return checkup.Has("ledger.reverted") && checkup.Has("access.suspended")
 			})
@@ -249,7 +257,6 @@ func TestRevertedVoterSuspendsOnceForEachRevert(t *testing.T) {
 			gwa.Stop()
 			gwa.Start()
 			c.WaitFor("GWA to abstain", func() bool {
-				c.Revive()
 				return gwa.Checkup().Has("ledger.reverted") && errOf(gwa.As("head").Me(t.Context())) == nil
 			})
 			if count := countSuspensions(t, gwa.As("head")); count != revert {
@@ -269,13 +276,16 @@ func TestRevertedVoterSuspendsOnceForEachRevert(t *testing.T) {
 
 func TestCleanStopSendsTheLastRevocation(t *testing.T) {
 	t.Parallel()
-	virtual.Each(t, []string{"after a while", "right after a start"}, func(t *testing.T, when string) {
+	virtual.Each(t, []string{"after a while", "right after a start", "the voter notices too"}, func(t *testing.T, when string) {
 		r := newRevertedBalai(t)
 		dismissed := r.Hire("dismissed", domain.Worker, "read")
 		r.takeSnapshot()
-		if when == "right after a start" {
+		switch when {
+		case "right after a start":
 			r.Stop()
 			r.Start()
+		case "the voter notices too":
+			r.showVoterLaterState()
 		}
 		r.replacePassword("desk") // the list takes the next revocation only two seconds after this one
 		virtual.Sleep(time.Millisecond)
@@ -283,6 +293,11 @@ func TestCleanStopSendsTheLastRevocation(t *testing.T) {
 		r.revert()
 		r.PassReview()
 		refused(t, errOf(r.As("dismissed").Me(t.Context())), http.StatusUnauthorized, "")
+		if when == "the voter notices too" {
+			r.WaitReopened()
+			refused(t, errOf(r.As("dismissed").Me(t.Context())), http.StatusUnauthorized, "")
+			must(t, errOf(r.As("worker").Me(t.Context())))
+		}
 	})
 }
 

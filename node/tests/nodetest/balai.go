@@ -19,7 +19,6 @@ import (
 	"serasi/node/domain/referral"
 	"serasi/node/platform/loop"
 	"serasi/node/platform/store"
-	"serasi/node/server"
 	"serasi/node/server/datadir"
 )
 
@@ -36,12 +35,13 @@ type balaiState struct {
 	Way  string // how it is reached, as it was told when it joined
 
 	config datadir.Config
-	first  string // code for the first account
-	review bool   // the next Start passes the review
-	node   *server.Node
+	first  string               // code for the first account
+	review bool                 // the next Start passes the review
+	node   *process             // nil while it is stopped
 	life   atomic.Pointer[life] // the last one
 	ghost  atomic.Bool          // killed, and still to be taken out of this process
 
+	isReverted    bool        // it has the Raft id of an image, so a voter may remember a later state of it
 	reviewsRevert atomic.Bool // see PutBack
 	reviewing     loop.Mutex  // held during reviewRevert
 
@@ -94,16 +94,26 @@ func (b *Balai) token(login string, scopes []string) string {
 func (b *Balai) Status() (s staffapi.Status, err error) {
 	s, err = convert[staffapi.Status](b.As("admin").NodeStatus(background))
 	if _, known := b.tokens.Load("admin"); err != nil && !known { // before there are accounts
-		return b.node.Status(context.Background())
+		node, release := b.node.hold()
+		defer release()
+		return node.Status(context.Background())
 	}
 	return s, err
 }
 
 // Checkup returns the node's health checks, without a REST call.
-func (b *Balai) Checkup() health.Checkup { return b.node.Checkup(context.Background()) }
+func (b *Balai) Checkup() health.Checkup {
+	node, release := b.node.hold()
+	defer release()
+	return node.Checkup(context.Background())
+}
 
 // StoreStats returns what the store of the running node has done.
-func (b *Balai) StoreStats() store.Stats { return b.node.StoreStats() }
+func (b *Balai) StoreStats() store.Stats {
+	node, release := b.node.hold()
+	defer release()
+	return node.StoreStats()
+}
 
 // Adjust changes the settings of a balai that has stopped.
 func (b *Balai) Adjust(f func(*datadir.Config)) { f(&b.config) }
@@ -113,7 +123,7 @@ func (b *Balai) StopCarrying() {
 	b.c.T.Helper()
 	b.c.harms("change a setting")
 	b.config.NoCarry = true
-	b.require("stop carrying", b.node.Adjust(b.config))
+	b.require("stop carrying", b.applyConfig())
 }
 
 // SetDiskFull makes a running balai behave as on a nearly full disk, or gives it room again.
@@ -124,14 +134,25 @@ func (b *Balai) SetDiskFull(isFull bool) {
 	if isFull {
 		b.config.Tuning.MinFree = 1 << 62
 	}
-	b.require("change the limit of the disk", b.node.Adjust(b.config))
+	b.require("change the limit of the disk", b.applyConfig())
+}
+
+func (b *Balai) applyConfig() error {
+	node, release := b.node.hold()
+	defer release()
+	cfg := b.config
+	cfg.Point = b.node.config.Point
+	b.node.config = cfg
+	return node.Adjust(cfg)
 }
 
 func (b *Balai) members() (all []membership.Member) {
 	if out, err := convert[client.Page[membership.Member]](b.As("admin").ListMembers(background)); err == nil {
 		return out.Items
 	}
-	list, err := b.node.Members(context.Background())
+	node, release := b.node.hold()
+	defer release()
+	list, err := node.Members(context.Background())
 	if err != nil {
 		return nil
 	}

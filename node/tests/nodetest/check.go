@@ -25,15 +25,21 @@ func (c *Cluster) Check() {
 	if c.unharmed {
 		return
 	}
-	// A balai answers an event when it hears of it, so the outboxes count only once all have the same history.
-	c.WaitFor("the same history everywhere, and every outbox to be empty", func() bool {
-		head, same := c.commonHead()
-		return same && c.idleAt(head)
-	})
+	c.waitIdleLedger()
 	c.WaitDocuments()
 	c.sameChain()
 	c.nothingLost(c.oneCustodian())
 	c.rowsEnded()
+}
+
+func (c *Cluster) waitIdleLedger() (head membership.Head) {
+	c.T.Helper()
+	// A balai answers an event when it hears of it, so the outboxes count only once all have the same history.
+	c.WaitFor("the same history everywhere, and every outbox to be empty", func() (same bool) {
+		head, same = c.commonHead()
+		return same && c.idleAt(head)
+	})
+	return head
 }
 
 // WaitDocuments waits until the documents of all handovers between running balai have arrived and are confirmed.

@@ -26,7 +26,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/platform/vault"
-	"serasi/node/server"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
 	"serasi/node/tests/nodetest/virtual"
@@ -434,27 +433,28 @@ func (b *Balai) Start() {
 	b.require("open the node", b.start())
 }
 
-// WaitReopened waits until the node ends by itself, and then does what serasi run does.
+// WaitReopened waits until the node has ended by itself, and was opened again as by serasi run.
 func (b *Balai) WaitReopened() {
 	b.c.T.Helper()
-	b.c.WaitFor(b.Code+" to end by itself", b.Gone)
-	b.Start()
+	b.c.WaitFor(b.Code+" to end by itself", func() bool { return b.node.wasReopened.Swap(false) || b.Gone() })
+	if b.node == nil {
+		b.Start()
+	}
 }
 
 func (b *Balai) start() error {
 	b.c.T.Helper()
 	l := b.newLife()
+	p := &process{config: b.config, reopens: b.isReverted}
+	p.config.Point, l.process = l.pass, p
 	b.life.Store(l)
-	cfg := b.config
-	cfg.Point = l.pass
-	n, err := server.Open(cfg)
-	if err != nil {
+	if err := p.open(); err != nil {
 		return err
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
-	b.node, b.cancel, b.ended = n, stop, ended
-	go func() { ended <- n.Run(ctx) }()
+	b.node, b.cancel, b.ended = p, stop, ended
+	go func() { ended <- p.run(ctx, l) }()
 	if b.review {
 		b.review = false
 		b.PassReview()
@@ -477,7 +477,7 @@ func (b *Balai) Stop() {
 	case <-time.After(quit()):
 		b.c.T.Errorf("%s does not end", b.Code)
 	}
-	if err := b.node.Close(); err != nil {
+	if err := b.node.close(); err != nil {
 		b.c.T.Logf("close %s: %v", b.Code, err)
 	}
 	b.node = nil

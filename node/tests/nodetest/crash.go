@@ -104,6 +104,8 @@ type life struct {
 	frozen chan struct{} // closed when what it left behind has been copied
 	left   string        // the copy
 	err    error         // of the copy
+
+	process *process
 }
 
 func (b *Balai) newLife() *life {

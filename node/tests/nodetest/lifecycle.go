@@ -124,7 +124,7 @@ func (b *Balai) newHome() {
 	if err != nil {
 		b.c.T.Fatal(err)
 	}
-	b.Dir, b.config.Dir = dir, dir
+	b.Dir, b.config.Dir, b.isReverted = dir, dir, false
 }
 
 // TryStart opens the node and closes it again: it returns why it does not start.
@@ -142,6 +142,7 @@ func (b *Balai) Rejoin() {
 	if _, err := member.Rejoin(b.c.T.Context(), b.config, ""); err != nil {
 		b.c.T.Fatalf("%s rejoins: %v", b.Code, err)
 	}
+	b.isReverted = false
 }
 
 // RejoinUnattended does what serasi run does when the node ends with ErrRejoin.
@@ -149,6 +150,7 @@ func (b *Balai) RejoinUnattended() {
 	b.c.T.Helper()
 	_, err := member.RejoinUnattended(b.c.T.Context(), b.config)
 	b.require("rejoin", err)
+	b.isReverted = false
 }
 
 // Readmit gives a stopped balai that was revoked new keys, starts it, and has it
@@ -158,6 +160,7 @@ func (b *Balai) Readmit(inviter *Balai) {
 	made := b.enter(inviter, func(invitation string) (member.SetupResult, error) {
 		return member.Rejoin(b.c.T.Context(), b.config, invitation)
 	})
+	b.isReverted = false
 	b.Start()
 	b.admit(inviter, made.Fingerprint)
 }

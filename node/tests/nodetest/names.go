@@ -62,6 +62,10 @@ func (b *Balai) giveName() {
 func (c *Cluster) WaitForName(code, name string) {
 	c.T.Helper()
 	for _, b := range c.running() {
-		c.WaitFor(b.Code+" to know the name of "+code, func() bool { return b.node.BalaiName(domain.BalaiCode(code)) == name })
+		c.WaitFor(b.Code+" to know the name of "+code, func() bool {
+			node, release := b.node.hold()
+			defer release()
+			return node.BalaiName(domain.BalaiCode(code)) == name
+		})
 	}
 }

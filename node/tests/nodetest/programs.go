@@ -12,7 +12,11 @@ import (
 )
 
 // ProgramAPIs are the APIs for other people's programs. The node must be running.
-func (b *Balai) ProgramAPIs() []apigateway.API { return b.node.ProgramAPIs() }
+func (b *Balai) ProgramAPIs() []apigateway.API {
+	node, release := b.node.hold()
+	defer release()
+	return node.ProgramAPIs()
+}
 
 // A Program is the system of a partner.
 type Program struct {

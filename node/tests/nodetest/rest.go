@@ -45,24 +45,33 @@ func (w whileAlive) RoundTrip(req *http.Request) (*http.Response, error) {
 	if err := w.balai.reviewRevert(); err != nil {
 		return nil, err
 	}
-	again := req.Clone(req.Context())
-	if req.GetBody != nil {
-		if again.Body, err = req.GetBody(); err != nil {
-			return nil, err
-		}
-	}
-	return w.send(again)
+	return w.send(req)
 }
 
-func (w whileAlive) send(req *http.Request) (*http.Response, error) {
+// send writes nothing twice: a node that asks to be opened again first answers the requests that it has begun.
+func (w whileAlive) send(req *http.Request) (resp *http.Response, err error) {
 	life := w.balai.life.Load()
 	if life == nil {
 		return nil, errors.New("the node never ran")
 	}
+	err = life.repeatAfterReopening(req.Context(), func() (err error) {
+		resp, err = w.sendOnce(life, req)
+		return err
+	})
+	return resp, err
+}
+
+func (w whileAlive) sendOnce(life *life, req *http.Request) (_ *http.Response, err error) {
 	ctx, cancel := context.WithTimeout(life.ctx, wait.Stretch(time.Minute))
 	defer cancel()
 	defer context.AfterFunc(req.Context(), cancel)()
-	resp, err := w.balai.http.Do(req.WithContext(ctx))
+	req = req.WithContext(ctx)
+	if req.GetBody != nil { // an earlier try may have read the body
+		if req.Body, err = req.GetBody(); err != nil {
+			return nil, err
+		}
+	}
+	resp, err := w.balai.http.Do(req)
 	if err != nil {
 		return nil, err
 	}

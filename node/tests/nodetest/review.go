@@ -37,11 +37,18 @@ func (b *Balai) ReportRevert() {
 
 func (b *Balai) reviewCodes(putBack bool) (codes [2]string) {
 	b.c.T.Helper()
-	token, err := os.ReadFile(filepath.Join(b.Dir, "status.token"))
-	b.require("read the token in the folder", err)
-	given, err := b.As("").ReviewLinks(background, client.ReviewLinksInput{Token: strings.TrimSpace(string(token)), PutBack: putBack})
+	var links []string
+	err := b.life.Load().repeatAfterReopening(background, func() error { // each opening has its own token
+		token, err := os.ReadFile(filepath.Join(b.Dir, "status.token"))
+		if err != nil {
+			return err
+		}
+		given, err := b.As("").ReviewLinks(background, client.ReviewLinksInput{Token: strings.TrimSpace(string(token)), PutBack: putBack})
+		links = given.Links
+		return err
+	})
 	b.require("get the links of the review", err)
-	for i, link := range given.Links {
+	for i, link := range links {
 		_, codes[i], _ = strings.Cut(link, "#")
 	}
 	return codes
