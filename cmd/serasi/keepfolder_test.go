@@ -232,6 +232,7 @@ func unpack(t *testing.T, from, dir string) {
 	for {
 		h, err := all.Next()
 		if errors.Is(err, io.EOF) {
+			reserveStoredPorts(t, dir)
 			return
 		}
 		if err == nil {
