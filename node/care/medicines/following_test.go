@@ -252,7 +252,8 @@ func revertDestination(t *testing.T, beforeStart func(*nodetest.Balai)) {
 		beforeStart(s.next.Balai)
 		s.next.Start()
 		s.WaitFor("the allergy again", func() bool {
-			if s.next.Gone() { // a voter has noticed the older disk, and the admin does as the node says
+			if s.next.Checkup().Has("ledger.reverted") { // a voter has noticed the older disk, and the admin does as the node says
+				s.next.Stop()
 				s.next.Rejoin()
 				s.next.Start()
 			}

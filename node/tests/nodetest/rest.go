@@ -55,7 +55,7 @@ func (w whileAlive) send(req *http.Request) (resp *http.Response, err error) {
 		return nil, errors.New("the node never ran")
 	}
 	err = life.repeatAfterReopening(req.Context(), func() (err error) {
-		resp, err = w.sendOnce(life, req)
+		resp, err = w.sendOnce(life, req) //nolint:bodyclose // the caller of RoundTrip closes it
 		return err
 	})
 	return resp, err
