@@ -4,8 +4,10 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
@@ -116,6 +118,32 @@ func TestABackupPeerThatLacksWhatItClaimsIsNamed(t *testing.T) {
 		w.must(os.Remove(w.wardAt("SRK").path(w.wardAt("SRK").generations()[0].last().Body)))
 		if _, got, err := w.burn(); err != nil || !got.Sources[1].False || got.Sources[0].False {
 			t.Errorf("%+v, %v", got, err)
+		}
+	})
+}
+
+func TestARestoreSaysOnceWhichBackupPeerItAwaits(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		mgl.waitKeptAt("lama", "GWA", "SRK")
+		w.until("both to say that they keep it", func() bool { return len(mgl.statedBackupPeersOf("MGL")) == 2 })
+		mgl.stop()
+		w.change(func() { w.admitted++ })
+		var told []domain.BalaiCode
+		f := &fetch{line: mgl, balai: "MGL", rest: 5 * time.Second}
+		f.awaiting = func(members []domain.BalaiCode, _ time.Duration) { told = append(told, members...) }
+		members := []domain.BalaiCode{"GWA", "SRK"}
+
+		w.must(f.find(t.Context(), members, 10*time.Second))
+		if len(told) > 0 {
+			t.Errorf("both answer, and it awaits %v", told)
+		}
+		w.silence(true, "SRK")
+		w.must(f.find(t.Context(), members, surveyWithin+3*f.rest))
+		if !slices.Equal(told, []domain.BalaiCode{"SRK"}) {
+			t.Errorf("SRK is silent, and it awaits %v", told)
 		}
 	})
 }

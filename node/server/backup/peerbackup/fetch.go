@@ -44,6 +44,8 @@ type fetch struct {
 	rest  time.Duration // between two tries
 	files string        // a store whose documents need not be fetched; may be empty
 
+	awaiting func([]domain.BalaiCode, time.Duration) // see Restoring.Awaiting
+
 	chosen   domain.BalaiCode // the backup peer whose copy is to count; may be empty
 	holdings map[domain.BalaiCode]*holding
 	copies   map[domain.BalaiCode]keptCopy
@@ -108,18 +110,23 @@ func voters(holdings map[domain.BalaiCode]*holding) (n int) {
 func (f *fetch) find(ctx context.Context, members []domain.BalaiCode, patience time.Duration) error {
 	f.holdings, f.sources = map[domain.BalaiCode]*holding{}, map[domain.BalaiCode]*Source{}
 	given := map[domain.BalaiCode][][]byte{}
+	var told []domain.BalaiCode
 	for begun := time.Now(); ; {
 		maps.Copy(f.holdings, survey(ctx, f.line, members))
-		waiting := 2*voters(f.holdings) <= len(members)
 		for _, code := range f.backupPeers(members) {
 			if h := f.holdings[code]; given[code] == nil && h != nil && h.Newest != nil {
 				given[code] = f.linksOf(ctx, code)
 			}
 			silent := f.holdings[code] == nil || f.holdings[code].Newest != nil && given[code] == nil
-			f.sources[code], waiting = &Source{Balai: code, Silent: silent}, waiting || silent && (f.chosen == "" || code == f.chosen)
+			f.sources[code] = &Source{Balai: code, Silent: silent}
 		}
-		if !waiting || time.Since(begun) > patience {
+		awaited, left := f.awaited(members), patience-time.Since(begun)
+		if len(awaited) == 0 || left < 0 {
 			break
+		}
+		if f.awaiting != nil && !slices.Equal(awaited, told) {
+			told = awaited
+			f.awaiting(awaited, left)
 		}
 		if err := rest(ctx, f.rest); err != nil {
 			return err
@@ -133,6 +140,22 @@ func (f *fetch) find(ctx context.Context, members []domain.BalaiCode, patience t
 		}
 	}
 	return nil
+}
+
+// awaited are the silent backup peers whose copy may count. Until most members have named the balai's signing keys,
+// the members that have not are awaited too, even if a person has chosen a backup peer.
+func (f *fetch) awaited(members []domain.BalaiCode) (awaited []domain.BalaiCode) {
+	tooFewNameKeys := 2*voters(f.holdings) <= len(members)
+	for _, code := range members {
+		source, h := f.sources[code], f.holdings[code]
+		mayCount := f.chosen == "" || code == f.chosen
+		owesCopy := source != nil && source.Silent && mayCount
+		owesKeys := tooFewNameKeys && (h == nil || len(h.Keys) == 0)
+		if owesCopy || owesKeys {
+			awaited = append(awaited, code)
+		}
+	}
+	return awaited
 }
 
 // backupPeers are the members that have something of the balai, or of which one says so.

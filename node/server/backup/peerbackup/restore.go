@@ -39,6 +39,8 @@ type Restoring struct {
 	Hindered func(error)              // told when the officers cannot approve for lack of a majority; may be nil
 	// StandingIn is told who has dialled this machine, while it waits for members that it cannot dial; may be nil.
 	StandingIn func(member.StandInState)
+	// Awaiting is told whose answer the fetch still needs, whenever that changes, and for how much longer it waits; may be nil.
+	Awaiting func(members []domain.BalaiCode, left time.Duration)
 
 	// LeaveUnfinished is for a caller that has more to write, such as the settings, and then calls datadir.EndRestore.
 	LeaveUnfinished bool
@@ -266,6 +268,7 @@ func fromBackupPeers(ctx context.Context, cfg datadir.Config, r Restoring, a *ap
 		r.Fetching()
 	}
 	f := &fetch{line: line, balai: a.ID.Balai(), chosen: domain.BalaiCode(r.From), rest: cmp.Or(max(cfg.Tuning.GossipInterval, 0), 5*time.Second)}
+	f.awaiting = r.Awaiting
 	if f.shelf, err = openShelf(dir); err != nil {
 		return out, err
 	}

@@ -20,6 +20,7 @@ import (
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
+	"serasi/node/domain"
 	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
@@ -114,7 +115,7 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 		waitEnds.Stop()
 		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
 	}
-	r.StandingIn = a.tellStandIn
+	r.StandingIn, r.Awaiting = a.tellStandIn, a.tellAwaited
 	r.Hindered = func(err error) { a.Tell("%s", a.Paint(terminal.Amber, a.Explain(err).Message)) }
 	r.LeaveUnfinished = !a.DryRun // until the settings are written
 	var got peerbackup.Restored
@@ -267,6 +268,17 @@ func (a Commands) takeInFormerFolders(got peerbackup.Restored) {
 		a.Tell(a.T("Folder lama kini ada di %s. Sesudah sebuah cadangan teruji, kepala balai mendapat tugas untuk memusnahkannya.",
 			"The former folder is now in %s. Once a backup is tested, the head gets a task to destroy it."), home)
 	}
+}
+
+// tellAwaited explains the pause before a fetch, which lasts minutes if another balai is off or lost too.
+func (a Commands) tellAwaited(members []domain.BalaiCode, left time.Duration) {
+	var codes []string
+	for _, code := range members {
+		codes = append(codes, string(code))
+	}
+	a.Tell(a.T("Belum ada jawaban dari %s. Pemulihan menunggu sekitar %d menit, lalu berlanjut, atau menyebut cara melanjutkan tanpa jawaban itu.",
+		"No answer yet from %s. The restore waits about %d min, and then goes on, or says how to go on without that answer."),
+		strings.Join(codes, ", "), int(math.Ceil(left.Minutes())))
 }
 
 // tellStandIn shows who has dialled the replacement of the only balai that can be dialled.
