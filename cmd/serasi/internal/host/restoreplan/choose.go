@@ -9,8 +9,8 @@ const (
 	electionTime = 90 * time.Second
 	// linksAfter is how long the review waits for the node to catch up, which may show that there is more to do.
 	linksAfter = 20 * time.Second
-	// peersTime is how long a silent backup peer is waited for. A node asks it once a minute.
-	peersTime = 90 * time.Second
+	// PeersTime is how long a silent backup peer is waited for. A node asks it once a minute.
+	PeersTime = 90 * time.Second
 	// patience is how long a run waits for people.
 	patience = 30 * time.Minute
 )
@@ -102,7 +102,12 @@ func (f Facts) fetchOr(lacksWork bool, other Plan) Plan {
 
 func (f Facts) awaitsPeers(n Node) bool {
 	mayLackWork := n.AwaitsPeers && !n.LacksWork && !f.Done[Fetch]
-	return mayLackWork && f.Watched < peersTime
+	return mayLackWork && f.Watched < PeersTime
+}
+
+// AwaitsOnlyPeers reports whether the node has caught up, and waits to hear whether a backup peer has later work.
+func (f Facts) AwaitsOnlyPeers() bool {
+	return f.Node != nil && f.Node.IsLevel && f.awaitsPeers(*f.Node)
 }
 
 func (f Facts) mayBeReverted() bool {
