@@ -19,6 +19,12 @@ func NoMajorityRefusal(missing string) error {
 	return domain.Unavailable.Because(noMajorityWords, missing)
 }
 
+// CountsAsReachable reports whether p adds to a majority if it is a voter. Every count of voters that is shown uses this rule.
+func (p Peer) CountsAsReachable(f Facts) bool {
+	cannotElect := p.Abstains && f.Group.Leader == ""
+	return !p.Silent(f) && !p.Astray(f) && !cannotElect
+}
+
 // MissingVoters lists, with their phone numbers, the voters without which there is no majority. Otherwise it is empty.
 func (f Facts) MissingVoters() string {
 	if len(f.Peers) == 0 || f.Group == nil || !f.majorityLost() {
@@ -26,8 +32,8 @@ func (f Facts) MissingVoters() string {
 	}
 	var missing []string
 	for _, p := range f.Peers {
-		switch isLost := p.Silent(f) || p.Astray(f) || p.Abstains; {
-		case !p.Voter || !isLost:
+		switch {
+		case !p.Voter || p.CountsAsReachable(f):
 		case p.Phone == "":
 			missing = append(missing, string(p.Code))
 		default:

@@ -169,18 +169,35 @@ func (rt *FederationRuntime) countVoters(st replication.Status, f *health.Facts)
 	}
 	for i := range f.Peers {
 		p := &f.Peers[i]
-		cannotElect := p.Abstains && st.Leader == ""
-		lost := p.Silent(*f) || p.Astray(*f) || cannotElect
 		if p.MayBeCalled(*f) {
 			p.Phone = rt.deps.Directory.Phone(p.Code)
 		}
 		if p.Voter {
 			f.Group.Voters++
-			if !lost {
+			if p.CountsAsReachable(*f) {
 				f.Group.Reachable++
 			}
 		}
 	}
+}
+
+// countedAsReachable are the members that the health checks count, so that a quorum agrees with the status.
+// Gossip alone would not do: it still lists a lost voter as connected after the checks have found it silent.
+func (rt *FederationRuntime) countedAsReachable() map[ledger.NodeID]bool {
+	f := health.Facts{
+		Balai:   rt.id.Balai(),
+		Now:     rt.clock(),
+		Local:   rt.cfg.Profile == replication.LAN,
+		Silence: rt.cfg.Tuning.Silence,
+		Clock:   &health.Clock{},
+		Disk:    &health.Disk{},
+	}
+	rt.AddFacts(handoff.Status{}, &f)
+	all := map[ledger.NodeID]bool{rt.id.Code: !f.Group.ReplacesVoter}
+	for _, p := range f.Peers {
+		all[ledger.NodeID(p.Code)] = p.CountsAsReachable(f)
+	}
+	return all
 }
 
 // missedBy says who misses a voter, and for how long: the leader, which hears all

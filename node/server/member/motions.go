@@ -171,7 +171,7 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 		})
 	}
 	out.matter = matter
-	heard := c.reachable()
+	heard, counted := c.reachable(), c.countedAsReachable()
 	err = c.checkMembers(func(v ledger.View) error {
 		state, _ := v.Realm()
 		out.need = int(state.K)
@@ -196,7 +196,7 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 		}
 		out.Motion = v.MotionFor(act, subject, ledger.ContentOf(out.body))
 		out.have = v.Approvals(out.Motion)
-		out.effect = effectOf(v, act, out.matter, heard)
+		out.effect = effectOf(v, act, out.matter, counted)
 		out.effect.Needless = out.needless
 		return nil
 	})

@@ -102,7 +102,7 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 	if err != nil {
 		return out, err
 	}
-	heard, next := c.reachable(), c.nextVoters(c.healthOfOthers())
+	heard, next := c.countedAsReachable(), c.nextVoters(c.healthOfOthers())
 	err = c.ledger.View(func(v ledger.View) error {
 		state, _ := v.Realm()
 		out = membership.Realm{

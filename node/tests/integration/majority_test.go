@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/node/referrals/directory"
 	"serasi/node/server/member"
@@ -68,6 +69,28 @@ func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	if s, err := srk.Status(); err != nil || s.Raft.Quorum || s.Raft.Reachable != 1 || s.Lamp != health.CutOff {
 		t.Errorf("the status says %+v, %v", s, err)
 	}
+}
+
+// Gossip still lists silent voters as connected for a while after the health checks have missed them.
+func TestTheQuorumCountsNoVoterThatTheStatusMisses(t *testing.T) {
+	virtual.Test(t, testTheQuorumCountsNoVoterThatTheStatusMisses)
+}
+
+func testTheQuorumCountsNoVoterThatTheStatusMisses(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK", "MGL", "BKS")
+	srk := c.Of("SRK")
+	c.WaitFor("three voters", func() bool { return status(t, srk).Raft.Reachable == 3 })
+	c.Silence("MGL")
+	c.Silence("BKS")
+	c.WaitFor("both to be missed", func() bool {
+		reachable := status(t, srk).Raft.Reachable
+		var federation membership.Realm
+		srk.Must("admin", http.MethodGet, "/federation", nil, &federation)
+		if federation.Quorum.Heard > reachable { // it may be fewer, because the status is from the last checkup
+			t.Fatalf("the status reaches %d voters, and the quorum is %+v", reachable, federation.Quorum)
+		}
+		return reachable == 1
+	})
 }
 
 // checkOneSentence wants the same words in the checkup, in a refusal and on any page.
