@@ -58,15 +58,19 @@ func (u untilDone) Read(p []byte) (int, error) {
 
 // Need fills *value by asking, unless its flag did.
 func (t *Terminal) Need(value *string, flag, question string) error {
-	if strings.TrimSpace(*value) != "" {
-		return nil
-	}
-	line, err := t.Ask(flag, question)
-	if err != nil {
-		return err
-	}
-	if *value = strings.TrimSpace(line); *value == "" {
-		return exit.Usagef("--"+flag, "%s", t.T("wajib diisi", "is needed"))
+	for strings.TrimSpace(*value) == "" {
+		line, err := t.Ask(flag, question)
+		if err != nil {
+			return err
+		}
+		*value = strings.TrimSpace(line)
+		if *value != "" {
+			break
+		}
+		if !t.Interactive() { // the next line of a script answers another question, and may be a password
+			return exit.Usagef("--"+flag, "%s", t.T("wajib diisi", "is needed"))
+		}
+		t.Tell("%s", t.T("Ini wajib diisi. Ctrl-C membatalkan perintah.", "This needs an answer. Ctrl-C ends the command."))
 	}
 	return nil
 }
