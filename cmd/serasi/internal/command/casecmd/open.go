@@ -131,12 +131,23 @@ func (a Commands) caseOpen() *cobra.Command {
 				a.Tell("%s %s", a.T("Sudah diberi tahu:", "Told:"), format.Plain(strings.Join(names, ", ")))
 			}
 			err = a.showOverview(ctx, c, client.Overview{Case: out.Case, Person: out.Person})
-			a.SuggestNext("case", "note", out.Case.Number, "--text", "…")
+			a.suggestNote(ctx, c, out.Case)
 			return err
 		}),
 	}
 	a.intakeFlags(cmd.Flags(), &in)
 	return cmd
+}
+
+// suggestNote speaks only to the lead of the case. Others who register people, such as the head, may write no notes.
+func (a Commands) suggestNote(ctx context.Context, c *client.Client, opened client.Case) {
+	me, err := c.Me(ctx)
+	if err != nil {
+		return // the case is open all the same
+	}
+	if me.User == opened.Lead {
+		a.SuggestNext("case", "note", opened.Number, "--text", "…")
+	}
 }
 
 func (a Commands) warn(all []client.Warning) {
