@@ -69,7 +69,11 @@ var copyChecks = []check{
 				title = "The disk for the second copy is not mounted, or is another one"
 				evidence = fmt.Sprintf("the folder %s cannot be reached", c.Folder)
 			case CopySameDisk:
-				evidence = fmt.Sprintf("the folder %s is in memory, on the system disk, or on the disk of the data", c.Folder)
+				return []observation{{
+					title:    "The second copy is not on a separate disk",
+					evidence: fmt.Sprintf("the folder %s is in memory, on the system disk, or on the disk of the data", c.Folder),
+					step:     "Set backup-copy to a folder on a USB disk or a network share. If it is one already, connect and mount that disk.",
+				}}
 			case CopyForeign:
 				evidence = fmt.Sprintf("the folder %s holds files that this node did not write", c.Folder)
 			default:
