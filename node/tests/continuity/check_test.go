@@ -205,7 +205,7 @@ func (w *world) checkResident(p *person, b *balai) {
 		isWarned, isUncopied := p.uncopied[was]
 		neverCame := p.shownAt != b || p.awaited[was]
 		switch {
-		case items[was], w.doseStays(p, b, was), p.decided[was]:
+		case items[was], w.doseStays(p, b, was), p.decided[was], p.stoppedFromAfar[was] == b:
 		case isUncopied && isWarned:
 			w.record(p, b, lostCare)
 		case isUncopied:
@@ -224,6 +224,7 @@ func (w *world) checkResident(p *person, b *balai) {
 	maps.Copy(items, awaited) // they must come when the outage ends
 	p.shown, p.shownAt, p.awaited = items, b, awaited
 	p.lastRound = round{b, b.today}
+	maps.DeleteFunc(p.stoppedFromAfar, func(order item, _ *balai) bool { return !items[order] })
 	clear(p.decided)
 	clear(p.built)
 	clear(p.uncopied)

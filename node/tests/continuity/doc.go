@@ -33,4 +33,5 @@
 //	go test ./node/tests/continuity -run TestNobodyDropsOutOfCare -years 1 -first-seed 7   thirteen months
 //
 // One sample plays three months without faults. The other plays until it has met each fault in the list ofFaults.
+// stories_test.go plays by hand what the samples do not meet.
 package continuity

@@ -39,10 +39,16 @@ func (w *world) reaches(b *balai) bool {
 
 func (w *world) inTouch(x *transfer) bool { return w.reaches(x.from) && w.reaches(x.to) }
 
+// losesDisk reports whether a restore will undo what staff save at b now.
+func (w *world) losesDisk(b *balai) bool {
+	o := w.outage
+	return o != nil && o.losesDisk && o.out[0] == b
+}
+
 // mayLose notes how staff would enter again what they have just saved at b.
 func (w *world) mayLose(b *balai, again func()) {
-	if o := w.outage; o != nil && o.losesDisk && o.out[0] == b {
-		o.unsaved = append(o.unsaved, again)
+	if w.losesDisk(b) {
+		w.outage.unsaved = append(w.outage.unsaved, again)
 	}
 }
 

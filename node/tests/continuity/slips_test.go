@@ -80,10 +80,14 @@ func (w *world) replaceOrder(p *person) {
 	w.record(p, b, "stops the medicine")
 }
 
+// stopFromAfar is the sender's decision. The destination must be told of it, but the sender need not be if she comes back.
 func (w *world) stopFromAfar(p *person) {
 	sender := p.responsible
 	for _, line := range sender.chart(p).Status.Lines {
 		sender.step(p, line, "/stop", object{"why": "hasil laboratorium"})
+		if !w.losesDisk(sender) {
+			p.stoppedFromAfar[item{"order", string(line.Line)}] = sender
+		}
 		w.record(p, sender, "stops the medicine from afar")
 	}
 }

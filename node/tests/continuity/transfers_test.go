@@ -110,6 +110,11 @@ func (w *world) answer(p *person) {
 		w.endOffer(p, "declined")
 		return
 	}
+	w.accept(p)
+}
+
+func (w *world) accept(p *person) {
+	x := p.transfer
 	x.to.Act(x.id, "accept", object{"worker": x.to.Worker()})
 	x.waitStage("accepted")
 	x.to.WaitPacket(x.id)

@@ -198,6 +198,8 @@ type person struct {
 	history []string
 	isLost  bool // a breach was reported, after which staff could not go on with her
 
+	stoppedFromAfar map[item]*balai // who stopped an order while she was at the other balai, until it leaves her pages
+
 	isAbsentFrom map[*balai]bool // in hospital or on leave, by the records of that balai
 	stepsRead    int             // how much of history had happened when her pages were last read
 
@@ -261,6 +263,7 @@ func (w *world) register(number int, b *balai) *person {
 	}
 	p.cases = map[*balai]domain.CaseID{b: b.Open(p.name, intake).ID}
 	p.decided, p.built, p.awaited, p.uncopied = map[item]bool{}, map[item]bool{}, map[item]bool{}, map[item]bool{}
+	p.stoppedFromAfar = map[item]*balai{}
 	p.isErasedAt, p.isAbsentFrom = map[*balai]bool{}, map[*balai]bool{}
 	w.giveBed(p)
 	b.Must(lead, http.MethodPut, p.path(b, "/allergies"), nodetest.At{Body: object{"to": "udang"}}, nil)
