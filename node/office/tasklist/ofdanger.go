@@ -98,7 +98,7 @@ func ofIncident(c domain.Case, id, reporter string, since time.Time, staff Staff
 
 // ofHandoffDanger returns what a mark asks in a handoff: a call to a balai that has not heard of it, and
 // attention for somebody who is expected and has no case here to carry the mark. Nobody tells the node
-// that either is done, so each waits for a day.
+// that either is done, so each waits for a day. Neither is asked about somebody who has died.
 func (r *reader) ofHandoffDanger(t *entry, id domain.HandoffID) ([]AssignedTask, error) {
 	var rec referral.Stored
 	var told referral.Told
@@ -110,15 +110,27 @@ func (r *reader) ofHandoffDanger(t *entry, id domain.HandoffID) ([]AssignedTask,
 	if err != nil || s == nil || len(s.Dangers) == 0 {
 		return nil, err
 	}
+	if t.on.died || rec.Died {
+		t.followsCase = true // the death may be taken back
+		return nil, nil
+	}
 	e := TaskItem{Handoff: id, Balai: rec.From, Name: s.Initials, Dangers: s.Dangers, Urgency: domain.Within24h, Since: rec.Ticks.Answered}
 	if told.Danger != nil && told.Danger.At.After(e.Since) {
 		e.Since = told.Danger.At
 	}
 	switch {
 	case told.DangerUnheard:
+		takenBack, err := r.deathTakenBack(t.on.id)
+		if err != nil {
+			return nil, err
+		}
 		e.Kind, e.Balai, e.Since = DangerUnheard, rec.To, told.Danger.At
+		until := e.Since.Add(within)
+		if takenBack.After(e.Since) { // a mistaken death must not use up the day for the call
+			until = takenBack.Add(within)
+		}
 		who := Assignees{Users: r.staff.active(t.on.lead), Roles: chiefs, May: domain.ReadCase}
-		return []AssignedTask{{TaskItem: e, For: who, From: e.Since.Add(telephoneAfter), Until: e.Since.Add(within)}}, nil
+		return []AssignedTask{{TaskItem: e, For: who, From: e.Since.Add(telephoneAfter), Until: until}}, nil
 	case t.on.id == "" && rec.Box == referral.In && (rec.Stage == "accepted" || rec.Stage == "departed"):
 		e.Kind = DangerComes
 		who := Assignees{Users: r.staff.active(rec.Worker, rec.Staff), Roles: append(slices.Clone(chiefs), OnDuty), May: domain.PrepareAnswer}

@@ -65,3 +65,52 @@ func TestARecordThatHasNotArrivedAsksTheLeadToPhone(t *testing.T) {
 		t.Errorf("told: %v", told)
 	}
 }
+
+func TestADeathSuspendsTheCallAboutAMark(t *testing.T) {
+	b := newBalai(t)
+	b.open("c1")
+	b.handoff(referral.Out, referral.Transfer, "accepted", true)
+	b.toldOfDanger(true)
+	b.now = now.Add(time.Hour)
+	expectCall := func(when string, want bool) {
+		t.Helper()
+		told := b.told()
+		for _, role := range []domain.Role{domain.Worker, domain.Head} {
+			if slices.Contains(told[role], tasklist.DangerUnheard) != want {
+				t.Errorf("%s, the %s has the tasks %q", when, role, told[role])
+			}
+		}
+	}
+	die := func(c *domain.Case) { c.Died = domain.DayOf(now) }
+	expectCall("before the death", true)
+
+	b.open("c1", die)
+	expectCall("after the death", false)
+	if told := b.told()[domain.Head]; !slices.Contains(told, tasklist.ToTellOfDeath) {
+		t.Errorf("the head is not asked to tell of the death: %q", told)
+	}
+	b.open("c1")
+	expectCall("when the death is taken back at once", true)
+
+	b.open("c1", die)
+	b.now = now.Add(72 * time.Hour)
+	expectCall("days after the death", false)
+	b.put(table.Steps, "c1", "s1", domain.HistoryEntry{What: domain.WasEdited, Words: "Catatan kematian ditarik: keliru orang", At: b.now})
+	b.open("c1")
+	expectCall("when the death is taken back after days", true)
+	b.now = b.now.Add(25 * time.Hour)
+	expectCall("a day after that", false)
+}
+
+func TestNobodyIsWarnedOfTheArrivalOfSomebodyWhoHasDied(t *testing.T) {
+	b := newBalai(t)
+	b.handoff(referral.In, referral.Transfer, "accepted", true)
+	b.toldOfDanger(false)
+	for _, hasDied := range []bool{false, true, false} {
+		h := referral.Handoff{ID: "h1", Kind: referral.Transfer, Box: referral.In, From: "GWA", To: "SRK", Stage: "accepted", Died: hasDied}
+		b.put(table.Handoffs, "", "h1", referral.Stored{Handoff: h, Held: "h1"})
+		if told := b.told()[domain.Supervisor]; slices.Contains(told, tasklist.DangerComes) == hasDied {
+			t.Errorf("died: %t, and the supervisor has the tasks %q", hasDied, told)
+		}
+	}
+}

@@ -2,8 +2,11 @@ package tasklist
 
 import (
 	"slices"
+	"time"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -26,6 +29,18 @@ func (t *entry) silenceIfDead() {
 	if t.on.died && !slices.Contains(outliveADeath, t.at.table) {
 		t.tasks, t.news, t.followsCase = nil, nil, true
 	}
+}
+
+// deathTakenBack returns when a death was last taken back in the case of somebody who is alive, or zero.
+func (r *reader) deathTakenBack(id domain.CaseID) (time.Time, error) {
+	if id == "" {
+		return time.Time{}, nil
+	}
+	steps, err := stored.Rows[domain.HistoryEntry](r.tx, table.Steps, id)
+	if err != nil {
+		return time.Time{}, err
+	}
+	return caseload.Bundle{Steps: steps}.DeathTakenBack(), nil
 }
 
 // ofDeath is all that waits in the case of somebody who has died. One on offer waits until that has ended.
