@@ -55,6 +55,7 @@ func (svc *Service) connect() {
 		FailPoint: cfg.FailPoint, TraceStep: cfg.TraceStep, Poll: cfg.Poll, Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff,
 		AnswerWithin: cfg.AnswerWithin, Preconnect: cfg.Preconnect, Releases: cfg.Releases,
 		Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
+		SendRefusedDeparture: func(tx domain.Tx, id domain.HandoffID) error { return svc.notes.SendRefusedDeparture(tx, id) },
 	})
 	svc.sealKeys = sealkeys.New(sealkeys.Config{
 		Base: cfg.Base, Incarnation: cfg.Incarnation, RotateEvery: cfg.RotateEvery, Records: svc.records, Replica: svc.replica,

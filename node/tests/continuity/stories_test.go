@@ -44,3 +44,46 @@ func TestASenderNeedsNoWarningOfItsOwnStop(t *testing.T) {
 		}
 	})
 }
+
+// The ledger refuses the departure, because the transfer has lapsed by the time the sender is back on the network.
+func TestTheDestinationLearnsOfADepartureThatALapseHasOvertaken(t *testing.T) {
+	long.Test(t)
+	long.SkipWithRace(t)
+	virtual.TestAt(t, firstMorning, func(t *testing.T) {
+		w := newWorld(t, run{seed: 1})
+		p := w.people[0]
+		x := &transfer{from: w.balai[0], to: w.balai[1]}
+		beginDay := func(day int) {
+			w.day = day
+			w.beginDay()
+		}
+
+		p.transfer = x
+		beginDay(1)
+		w.offer(p)
+		w.accept(p)
+		w.settle()
+
+		beginDay(14)
+		w.cluster.Cut(x.from.Code)
+		w.outage = &outage{out: []*balai{x.from}, ends: 16, touched: p}
+		virtual.Sleep(noticeTakes)
+		x.from.Act(x.id, "depart", nil)
+
+		beginDay(15)
+		x.to.WaitStage(x.id, "lapsed")
+
+		// The sender learns of the lapse first. Until then its changes of the case would tell of the departure too.
+		w.cluster.Cut(x.to.Code)
+		w.cluster.Heal(x.from.Code)
+		w.outage.out = []*balai{x.to}
+		x.from.WaitStage(x.id, "lapsed")
+
+		beginDay(16)
+		w.settle()
+		w.checkAgreement(p, x)
+		if place := w.keyAnswers(x.to, x)[0]; place != "Kedatangan belum dicatat" {
+			t.Errorf("the destination says %q of somebody who is on the road", place)
+		}
+	})
+}

@@ -45,6 +45,9 @@ type Config struct {
 	Replica    *replica.Ledger
 	Disclosure *mayleave.Policy
 
+	// SendRefusedDeparture tells the destination of a departure that it will never find in the ledger.
+	SendRefusedDeparture func(tx domain.Tx, id domain.HandoffID) error
+
 	// FailPoint is a test hook. See handoff.TestHooks.
 	FailPoint func(name string)
 }

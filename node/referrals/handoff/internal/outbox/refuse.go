@@ -74,6 +74,11 @@ func (svc *Queue) applyRemedy(tx domain.Tx, refused Row, why ledger.Reason, chos
 		row.Tries++
 		return chosen, Put(tx, row)
 	case dropSilently:
+		if row.LedgerAct() == ledger.Depart {
+			if err := svc.cfg.SendRefusedDeparture(tx, row.Handoff); err != nil {
+				return chosen, err
+			}
+		}
 		return chosen, svc.Close(tx, row, Rejected, "it was recorded already", 0)
 	default:
 		return chosen, svc.RejectAndNotify(tx, row, WordsFor(why))

@@ -16,6 +16,7 @@ import (
 // Only the first departure is a step of the ledger. Every other move, and the taking back of one, is a note, which needs
 // no majority. Each balai's newest note holds, by the clock of its author. The ledger keeps a departure that was taken
 // back, or after which the person came back. Both ends then show the stage "accepted", and the next departure is a note.
+// So is a first departure that the ledger refuses, because the transfer has failed meanwhile.
 
 // Journey is what the notes about moves have left in a Record, beside the times that other packages read.
 type Journey struct {

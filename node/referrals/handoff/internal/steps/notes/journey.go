@@ -159,6 +159,26 @@ func (svc *Service) SendDeparture(tx domain.Tx, rec record.Record, w record.Mess
 	return svc.send(tx, rec, note, &w)
 }
 
+// SendRefusedDeparture tells of a first departure that reached the ledger only after the transfer had failed.
+// The destination would otherwise never learn that the person is on the road.
+func (svc *Service) SendRefusedDeparture(tx domain.Tx, id domain.HandoffID) error {
+	rec, err := record.Need(tx, id)
+	if err != nil {
+		return err
+	}
+	isNewestMove := !rec.Departed.IsZero() && rec.Journey.DepartureTold.IsZero()
+	if !rec.HasFailed() || rec.Erased || !isNewestMove {
+		return nil
+	}
+	note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.cfg.Records.Now()}
+	note.Kind, note.When = referral.NoteDeparted, rec.Departed
+	err = svc.send(tx, rec, note, nil)
+	if record.IsRefusal(err) { // the handoff takes no notes any more, and trying again cannot change that
+		return nil
+	}
+	return err
+}
+
 // storeDeparture puts the record of a departure where those from the ledger are. It may be nil.
 func storeDeparture(tx domain.Tx, rec record.Record, n referral.HandoffNote, w *record.Message) error {
 	if n.Kind != referral.NoteDeparted || w == nil || !w.IsRemark() {
