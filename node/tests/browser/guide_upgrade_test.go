@@ -15,9 +15,11 @@ import (
 
 // Three balai install the previous release's package, and upgrade by the guide. One person is then on the road, and one has
 // arrived. The transfer of a third was cancelled on the road a month before, and nobody has recorded her return.
+// Two more travel in opposite directions, and are handed over while only one of their balai has upgraded.
 func TestTheUpgradeOnThePackage(t *testing.T) {
 	long.ProofOnly(t)
 	const traveller, newcomer, missing = "Paimin Contoh", "Wartini Prawiro", "Rosmala Harahap"
+	const outbound, inbound = "Sukirman Hadi", "Nurhayati Daeng"
 	w := newPilot(t)
 	newDist := w.dist
 	w.dist = release.Packages(t, release.Previous(t))
@@ -33,6 +35,7 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	w.until("three voters", srk.hasThreeVoters) // the only voter would ask somebody to confirm the date
 	w.letPass(32*24*time.Hour, all)
 	onTheRoad, arrived := mgl.sendOff(traveller, gwa), mgl.sendOff(newcomer, gwa)
+	toOlder, toNewer := mgl.sendOff(outbound, gwa), gwa.sendOff(inbound, mgl)
 	gwa.submitStep(arrived, "/tiba", map[string]string{"text": "lelah"})
 	w.until("the arrival at the sender", func() bool { return mgl.browse(mgl.head, arrived).says("lelah") })
 	senderLooksForHer := func() {
@@ -41,7 +44,11 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	}
 	senderLooksForHer()
 
-	for _, b := range all {
+	mgl.upgradeTo(version)
+	mgl.protectRootKey()
+	gwa.receive(toOlder, outbound, "Tidak ada keluhan", "Sesuai daftar")
+	mgl.receive(toNewer, inbound, "Tidak ada keluhan", "Sesuai daftar")
+	for _, b := range []*pilotBalai{srk, gwa} {
 		b.upgradeTo(version)
 		b.protectRootKey()
 	}
@@ -55,8 +62,8 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	gwa.receive(onTheRoad, traveller, "Tidak ada keluhan", "Sesuai daftar")
 	gwa.receive(arrived, newcomer, "Sesuai daftar")
 	for _, b := range all {
-		w.until("both handovers in the ledger of "+b.code, func() bool {
-			return strings.Count(b.server.Run("serasi ledger log"), " receive ") == 2
+		w.until("all four handovers in the ledger of "+b.code, func() bool {
+			return strings.Count(b.server.Run("serasi ledger log"), " receive ") == 4
 		})
 		b.server.Run("serasi ledger verify")
 	}
