@@ -104,6 +104,37 @@ func TestASilentBackupPeerIsNotPassedOverUnasked(t *testing.T) {
 	})
 }
 
+// No member knows that SRK keeps MGL, as when GWA was itself restored while SRK was off.
+func TestASilentBackupPeerThatOnlyTheCopyNamesIsReported(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		mgl.waitKeptAt("lama", "GWA", "SRK")
+		w.silence(true, "GWA")
+		mgl.waitKeptAt("baru", "SRK")
+		mgl.stop()
+		w.of("SRK").stop()
+		w.change(func() { delete(w.said, "SRK") })
+		w.silence(true, "SRK")
+		w.silence(false, "GWA")
+
+		back, got, err := w.burn()
+		w.must(err)
+		if note := noteOf(back, "owner"); note != "lama" {
+			t.Fatalf("GWA has %q", note)
+		}
+		if len(got.Sources) != 2 || got.Sources[0].Silent || got.Sources[1] != (Source{Balai: "SRK", Silent: true}) {
+			t.Errorf("SRK has later work, and the restore says %+v", got.Sources)
+		}
+
+		mgl = w.restoreWithNewKey().start()
+		w.of("SRK").start()
+		w.silence(false, "SRK")
+		w.until("the node to learn of the later work at SRK", func() bool { return !behindOf(mgl.folder).Peers["SRK"].IsZero() })
+	})
+}
+
 func TestABackupPeerThatLacksWhatItClaimsIsNamed(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {

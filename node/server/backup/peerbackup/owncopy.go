@@ -105,11 +105,13 @@ func AskPeers(ctx context.Context, f *datadir.Folder) (answer PeerAnswer, err er
 // the file names is silent, it may have more.
 func BeyondFile(ctx context.Context, line *member.Caller, f *datadir.Folder) (newer time.Time, anySilent bool, err error) {
 	var was chain
-	var peers settings
-	if err := errors.Join(f.Setting(chainRow, &was), f.Setting(settingsRow, &peers)); err != nil {
+	if err := f.Setting(chainRow, &was); err != nil {
 		return newer, false, err
 	}
 	holdings := survey(ctx, line, line.Members)
-	anySilent = slices.ContainsFunc(peers.InForce, func(code domain.BalaiCode) bool { return holdings[code] == nil })
-	return newerThan(was, holdings, f), anySilent, nil
+	silent, err := silentBackupPeers(f, holdings)
+	if err != nil {
+		return newer, false, err
+	}
+	return newerThan(was, holdings, f), len(silent) > 0, nil
 }

@@ -358,11 +358,36 @@ func (f *fetch) newest(ctx context.Context, cfg datadir.Config, recovery string,
 		return nil, err
 	}
 	out.Until, out.Lacking, out.Lacks = kept.Made, lacking, nil
-	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
-		out.Sources = append(out.Sources, *f.sources[code])
+	if out.Sources, err = f.sourcesOf(node); err != nil {
+		return node, err
 	}
 	f.replayed = &replayed{g, l, store.Point{Epoch: node.DB.Stats().KeyEpoch}}
 	return node, noteOrigin(ctx, node, g, givenUp, vouched(f.holdings, f.chosen))
+}
+
+// sourcesOf returns the backup peers that the members have named, and the silent ones that only the restored folder names.
+// A member forgets whom another keeps when it is restored itself, or when that other one gets new keys.
+func (f *fetch) sourcesOf(node *datadir.Folder) (all []Source, _ error) {
+	silent, err := silentBackupPeers(node, f.holdings)
+	if err != nil {
+		return nil, err
+	}
+	for _, code := range silent {
+		f.sources[code] = &Source{Balai: code, Silent: true}
+	}
+	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
+		all = append(all, *f.sources[code])
+	}
+	return all, nil
+}
+
+// silentBackupPeers returns the backup peers that a restored folder names, and that have not answered.
+func silentBackupPeers(f *datadir.Folder, holdings map[domain.BalaiCode]*holding) ([]domain.BalaiCode, error) {
+	var peers settings
+	if err := f.Setting(settingsRow, &peers); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(peers.InForce, func(code domain.BalaiCode) bool { return holdings[code] != nil }), nil
 }
 
 // hasAll reports whether a restored file, which may be nil and stands at was, has all that g has.

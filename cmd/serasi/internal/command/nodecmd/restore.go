@@ -186,6 +186,7 @@ func isMadeByRestore(name string) bool {
 
 func (a Commands) tellRestored(got peerbackup.Restored) {
 	warn := func(format string, args ...any) { a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(format, args...))) }
+	anySilent := slices.ContainsFunc(got.Sources, func(s peerbackup.Source) bool { return s.Silent })
 	for _, s := range got.Sources {
 		switch {
 		case s.False:
@@ -202,6 +203,8 @@ func (a Commands) tellRestored(got peerbackup.Restored) {
 		case s.Short:
 			warn(a.T("%s punya lebih sedikit daripada server cadangan lain: servernya sempat mati, atau bagian akhirnya ditahan.",
 				"%s has less than the other backup peer: it was away, or it holds back the end."), s.Balai)
+		case anySilent:
+			a.Tell(a.T("%s punya pekerjaan sampai %s.", "%s has the work until %s."), s.Balai, a.Time(s.Until))
 		case got.Lacking > 0:
 			a.Tell(a.T("%s punya semua catatan, tetapi tidak semua dokumen.", "%s has all records, but not all documents."), s.Balai)
 		default:
