@@ -197,7 +197,7 @@ func (svc *Service) sweep(ctx context.Context) error {
 			case ahead(u): // by a clock that was ahead: its time begins now
 				u.Changed = now
 				err = tx.Put(table.Imports, domain.NodeOwner, id, u)
-			case expired(u):
+			case expired(u) && checkErasable(tx, u.ID) == nil: // a damaged one waits, and holds up no other
 				old, err = append(old, id), tx.Delete(table.Imports, domain.NodeOwner, id)
 			}
 			if err != nil {
@@ -441,10 +441,20 @@ func (svc *Service) Discard(ctx context.Context, by domain.Actor, id ImportID, v
 		case u.Working():
 			return domain.Conflict.Because("this is not possible while the import is %s", u.State)
 		}
+		if err := checkErasable(tx, id); err != nil {
+			return err
+		}
 		return tx.Delete(table.Imports, domain.NodeOwner, string(id))
 	})
 	if err != nil {
 		return err
 	}
 	return svc.cfg.Shred(ctx, string(id))
+}
+
+// checkErasable fails if damage has taken the rows of an upload. The repair brings them back, so the upload must
+// stay listed until then: nothing else names its key.
+func checkErasable(tx domain.Tx, id ImportID) error {
+	_, err := tx.Last(table.ImportRows, string(id))
+	return err
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 
 	"go.etcd.io/bbolt"
 
@@ -21,6 +22,10 @@ import (
 // It rewrites all data keys in one transaction, during which no update is
 // served: about 3 microseconds an owner. Do it at night, for all that is due.
 // NodeOwner cannot be shredded.
+//
+// If damage may have taken all rows of an owner, nothing says which key is its
+// own, and the repair would bring those rows back. The others are erased then,
+// and the error is ErrDamaged: call it again after the repair.
 func (db *DB) Shred(ctx context.Context, owners ...string) error {
 	for _, owner := range owners {
 		if owner == domain.NodeOwner || len(owner) > maxOwner {
@@ -39,10 +44,17 @@ func (db *DB) Shred(ctx context.Context, owners ...string) error {
 		return ctx.Err()
 	}
 	defer func() { db.chore <- struct{}{} }()
-	err := db.runExclusive(ctx, func() error { return db.shred(owners) })
+	var keyMayStay bool
+	erase := func() (err error) {
+		if keyMayStay, err = db.hasLostOwner(owners); err != nil {
+			return err
+		}
+		return db.shred(owners)
+	}
+	err := db.runExclusive(ctx, erase)
 	if errors.Is(err, ErrDamaged) {
 		if err = (salvager{db}).runAsChore(ctx); err == nil {
-			err = db.runExclusive(ctx, func() error { return db.shred(owners) })
+			err = db.runExclusive(ctx, erase)
 		}
 	}
 	if err == nil {
@@ -51,7 +63,19 @@ func (db *DB) Shred(ctx context.Context, owners ...string) error {
 	if f := db.erased.Load(); f != nil {
 		(*f)()
 	}
+	if err == nil && keyMayStay {
+		return fmt.Errorf("store: a key cannot be destroyed before the repair: %w", ErrDamaged)
+	}
 	return err
+}
+
+// hasLostOwner must be asked before the erasure, because an erased owner can look like a lost one.
+func (db *DB) hasLostOwner(owners []string) (found bool, err error) {
+	err = db.read(func(v *view) error {
+		found = slices.ContainsFunc(owners, v.isLostOwner)
+		return nil
+	})
+	return found, err
 }
 
 // AfterShred makes Shred call f before it returns, so that what was erased leaves memory too. f may
