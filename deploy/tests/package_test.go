@@ -194,6 +194,20 @@ func packWithConffile(t *testing.T, settings string) string {
 // and returns nothing.
 func pack(t *testing.T, program, version string) string {
 	t.Helper()
+	return packWith(t, program, version, "deploy/debian/nfpm.yaml")
+}
+
+// packUncompressed is pack without gzip, which needs ten seconds for the real program.
+func packUncompressed(t *testing.T, program, version string) string {
+	t.Helper()
+	config := filepath.Join(t.TempDir(), "nfpm.yaml")
+	text := bytes.Replace(read(t, "debian/nfpm.yaml"), []byte("compression: gzip"), []byte("compression: none"), 1)
+	must(t, os.WriteFile(config, text, 0o600))
+	return packWith(t, program, version, config)
+}
+
+func packWith(t *testing.T, program, version, config string) string {
+	t.Helper()
 	nfpm, err := filepath.Glob("../bin/nfpm-*")
 	must(t, err)
 	if len(nfpm) == 0 {
@@ -211,7 +225,7 @@ func pack(t *testing.T, program, version string) string {
 		must(t, os.Symlink(at, filepath.Join(from, name)))
 	}
 	out := filepath.Join(from, "serasi_"+version+"_amd64.deb")
-	cmd := exec.CommandContext(t.Context(), "sh", "deploy/debian/pack", builder, out)
+	cmd := exec.CommandContext(t.Context(), "sh", "deploy/debian/pack", builder, out, config)
 	cmd.Dir, cmd.Env = from, append(os.Environ(), "ARCH=amd64", "DEB_VERSION="+version)
 	if b, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("nfpm: %v\n%s", err, b)

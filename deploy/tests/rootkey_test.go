@@ -158,13 +158,14 @@ func existingNode(t *testing.T, in string) {
 	m.up()
 }
 
-// twoPackages returns a folder with this program in the packages 1.0 and 2.0.
+// twoPackages returns a folder with this program in the packages 1.0 and 2.0. They are for apt only,
+// because serasi upgrade needs gzip.
 func twoPackages(t *testing.T) (folder string) {
 	program := filepath.Join(t.TempDir(), "serasi")
 	tool(t, "..", "env", "CGO_ENABLED=0", "go", "build", "-ldflags=-s -w -X main.installed=yes", "-o", program, "./cmd/serasi")
 	folder = t.TempDir()
 	for _, version := range []string{"1.0", "2.0"} {
-		deb := pack(t, program, version)
+		deb := packUncompressed(t, program, version)
 		if deb == "" {
 			t.Skip("not tried, for want of nfpm: " + t.Name())
 		}
