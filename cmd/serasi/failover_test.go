@@ -16,7 +16,7 @@ import (
 func TestVotersElectBesideThePreviousRelease(t *testing.T) {
 	long.ProofOnly(t)
 	all := []string{"BKS", "BTR", "GWA", "MGL", "SRK"}
-	previous := release.Program(t, release.Previous(t))
+	previous := releases.Program(t, release.Previous(t))
 	f := foundWithProgram(t, previous, all)
 	f.Env = append(f.Env, "SERASI_PROFILE=wan")
 	for _, code := range all {

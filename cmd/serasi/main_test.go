@@ -59,8 +59,17 @@ func (s parallelSuite) Run() int {
 	if !wait.Proof() && os.Setenv(cheapHashes, "1") == nil { // the demo's nodes inherit it; scripts do not
 		cheapenHashes()
 	}
+	dir, err := os.MkdirTemp("", "releases")
+	if err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(dir)
+	releases.Dir = dir
 	return s.M.Run()
 }
+
+// releases builds the programs of earlier releases.
+var releases release.Builder
 
 // TestScripts runs the manual: each file tells one task from the first command
 // to the last, against real nodes in processes of their own.
@@ -258,7 +267,7 @@ func buildRelease(ts *testscript.TestScript, _ bool, args []string) {
 	if commit == "previous" {
 		commit = release.Previous(t)
 	}
-	ts.Setenv(args[0], release.Program(t, commit))
+	ts.Setenv(args[0], releases.Program(t, commit))
 	ts.Setenv(cheapHashes, "") // the release reads what this program writes
 }
 

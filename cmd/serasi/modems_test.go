@@ -200,7 +200,7 @@ func TestModemsWithNewAddresses(t *testing.T) {
 func TestModemsBesideThePreviousRelease(t *testing.T) {
 	long.ProofOnly(t)
 	t.Parallel()
-	for name, program := range map[string]string{"this": "", "previous": release.Program(t, release.Previous(t))} {
+	for name, program := range map[string]string{"this": "", "previous": releases.Program(t, release.Previous(t))} {
 		t.Run(name, func(t *testing.T) {
 			w := newModemFederation(t, program)
 			w.logIdleTraffic(5 * time.Minute)

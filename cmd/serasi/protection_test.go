@@ -71,7 +71,7 @@ func TestProtectionTravelsBesideThePreviousRelease(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	commit := release.Previous(t)
-	before, route := release.Program(t, commit), [3]string{"SRK", "MGL", "GWA"}
+	before, route := releases.Program(t, commit), [3]string{"SRK", "MGL", "GWA"}
 	for _, older := range route {
 		t.Run(older, func(t *testing.T) {
 			if older != route[1] { // the middle one both receives and sends

@@ -112,7 +112,7 @@ func TestReleasesSideBySide(t *testing.T) {
 		t.Fatal(err)
 	}
 	commit, dir := release.Previous(t), t.TempDir()
-	before := release.Program(t, commit)
+	before := releases.Program(t, commit)
 	unpack(t, release.Folder(t, commit), dir)
 	for _, upgraded := range []string{"SRK BKS", "SRK BKS GWA BTR"} {
 		_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Again: true, Program: func(balai string) string {

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -86,9 +87,32 @@ func source(t testing.TB, release string) string {
 	return dir
 }
 
-// Program builds the program of a release and returns its path. That takes minutes until Go has
+// A Builder builds each release once for all tests of a process. Two go commands that run side by side would
+// both compile all of it.
+type Builder struct {
+	Dir string // holds the programs, so it must outlive the tests
+
+	mu sync.Mutex
+}
+
+// Program returns the path of the test's own copy of a release's program. Building it takes minutes until Go has
 // the release in its cache, so only a long test should ask.
-func Program(t testing.TB, release string) string {
+func (b *Builder) Program(t testing.TB, release string) string {
+	t.Helper()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	built, own := filepath.Join(b.Dir, release), filepath.Join(t.TempDir(), "serasi")
+	if _, err := os.Stat(built); err != nil {
+		buildProgram(t, release, built)
+	}
+	// If this process wrote the copy, a child that another test starts meanwhile could keep it open, and it would not run.
+	if out, err := exec.CommandContext(t.Context(), "cp", built, own).CombinedOutput(); err != nil {
+		t.Fatalf("copy %s: %v\n%s", release, err, out)
+	}
+	return own
+}
+
+func buildProgram(t testing.TB, release, path string) {
 	t.Helper()
 	dir := source(t, release)
 	committed, err := exec.CommandContext(t.Context(), "git", "-C", root(t), "show", "--no-patch", "--format=%cI", release).Output()
@@ -96,12 +120,11 @@ func Program(t testing.TB, release string) string {
 		t.Fatalf("the date of %s: %v", release, err)
 	}
 	flags := "-s -w -X main.version=" + release + " -X main.committed=" + strings.TrimSpace(string(committed))
-	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-ldflags", flags, "-o", "serasi", "./cmd/serasi")
+	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-ldflags", flags, "-o", path, "./cmd/serasi")
 	build.Dir, build.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build %s: %v\n%s", release, err, out)
 	}
-	return filepath.Join(dir, "serasi")
 }
 
 // Packages runs `make dist` of a release for amd64, and returns the folder that it fills.
