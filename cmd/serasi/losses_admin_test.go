@@ -131,6 +131,9 @@ func (k *desk) restore() {
 		if !strings.Contains(ending, "repeat: serasi") {
 			k.d.t.Fatalf("%s: the command does not say how to go on", k.Code)
 		}
+		if doubtsApproval.MatchString(ending) {
+			k.d.t.Errorf("%s: the command doubts the invitation after the approval", k.Code)
+		}
 		k.needsNewInvitation = isRefused.MatchString(ending)
 		k.follow(ending)
 	}
@@ -141,6 +144,8 @@ var (
 	requestFile = regexp.MustCompile(`send them (\S+),`)
 	isRefused   = regexp.MustCompile(`(has expired|cannot answer now)(?s:.*) new invitation`)
 	silentPeer  = regexp.MustCompile(`but (\w+) does not answer and may have more.* by adding (--from \w+)`)
+
+	doubtsApproval = regexp.MustCompile(`Approved\. Fetching(?s:.*)may have more: repeat.*\s+If the invitation was not taken`)
 )
 
 // follow does what an ending or a refusal says.

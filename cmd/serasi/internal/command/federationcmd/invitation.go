@@ -42,3 +42,9 @@ func (a Commands) InvitationFlag(cmd *cobra.Command) (text func() (string, error
 		return a.Invitation([]string{*given})
 	}
 }
+
+// NewInvitationAdvice follows a failure that may come from the invitation or from the balai that sent it.
+func (a Commands) NewInvitationAdvice() string {
+	return a.T("Bila undangannya tidak diterima, telepon balai yang mengundang, dan minta undangan baru.",
+		"If the invitation was not taken, phone the balai that sent it, and ask for a new invitation.")
+}

@@ -244,7 +244,9 @@ func (a Commands) previewEffect(m membership.Motion) {
 	}
 	a.tellOfSwitch(e.Needless, unchecked)
 	if m.Act == "seat" && e.After.Voters < e.Seats {
-		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(a.T("Kelompok server inti bertambah otomatis sampai %d server; kurangi dahulu: serasi council --seats N", "The voters grow again by themselves to %d seats; take some away first: serasi council --seats N"), e.Seats)))
+		words := a.T("Bila balai lain bergabung, server inti bertambah otomatis, sampai %d. Untuk mencegahnya: serasi council --seats N",
+			"If more balai join, the voters grow by themselves, to %d at most. To prevent that: serasi council --seats N")
+		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(words, e.Seats)))
 	}
 	if e.After.Heard < e.After.Needed {
 		a.Tell("%s", a.Paint(terminal.Red, a.T("Sesudah itu tidak ada mayoritas yang terhubung: sinkronisasi berhenti.",

@@ -111,7 +111,9 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 		a.Tell("%s %s", a.T("Menunggu admin pusat. Bacakan kode verifikasi ini kepada mereka lewat telepon:",
 			"Waiting for the federation officers. Read this fingerprint to them on the phone:"), fingerprint)
 	}
+	isApproved := false
 	r.Fetching = func() {
+		isApproved = true
 		waitEnds.Stop()
 		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
 	}
@@ -133,6 +135,9 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 			Hint:    a.T("Sesudah itu, ulangi perintah yang sama.", "Once they have, repeat the same command."),
 		}
 	}
+	if err != nil && !isApproved {
+		return a.withInvitationAdvice(err, r.Invitation)
+	}
 	if err != nil {
 		return err
 	}
@@ -148,6 +153,20 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 		a.tellIfAlone(got)
 	}
 	return a.showMade(made)
+}
+
+// withInvitationAdvice is up to the step, because it may run as a systemd unit, whose caller does not learn of the approval.
+func (a Commands) withInvitationAdvice(err error, invitation string) error {
+	usesInvitation := invitation != "" || datadir.RestoreUnfinished(a.Dir)
+	getsAdvice := a.IsStep && usesInvitation && !errors.Is(err, context.Canceled)
+	if !getsAdvice {
+		return err
+	}
+	failure := a.Explain(err)
+	if failure.Hint == "" {
+		failure.Details = append(failure.Details, federationcmd.New(a.App).NewInvitationAdvice())
+	}
+	return failure
 }
 
 // clearCutRestore lets an interrupted restore go on. That of an earlier release left what it fetched, and no

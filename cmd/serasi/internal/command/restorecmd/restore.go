@@ -219,5 +219,9 @@ func (g *guide) finish(isPartOfSetup bool) {
 }
 
 func (g *guide) resumeHint() string {
-	return g.T("Sesudah itu, ulangi: ", "After that, repeat: ") + g.CommandLine("restore")
+	words := []string{"restore"}
+	if g.peer != "" {
+		words = append(words, "--from", g.peer)
+	}
+	return g.T("Sesudah itu, ulangi: ", "After that, repeat: ") + g.CommandLine(words...)
 }

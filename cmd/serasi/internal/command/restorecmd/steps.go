@@ -13,6 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
@@ -87,9 +88,8 @@ func (g *guide) withResumeHint(failed restoreplan.Action, err error) error {
 	if failure.Hint != "" {
 		return failure
 	}
-	if slices.Contains(invited, failed) {
-		failure.Hint = g.T("Bila undangannya tidak diterima, telepon balai yang mengundang, dan minta undangan baru. ",
-			"If the invitation was not taken, phone the balai that sent it, and ask for a new invitation. ")
+	if slices.Contains(invited, failed) && failed != restoreplan.Fetch { // a fetch says it itself, and only before the approval
+		failure.Hint = federationcmd.New(g.App).NewInvitationAdvice() + " "
 	}
 	failure.Hint += g.resumeHint()
 	return failure

@@ -5,8 +5,20 @@ import (
 	"testing"
 
 	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 )
+
+func TestAFailedFetchIsRepeatedWithTheChosenBackupPeer(t *testing.T) {
+	g := &guide{App: cli.Silent(), peer: "TMG"}
+	hint := g.Explain(g.withResumeHint(restoreplan.Fetch, exit.New("no copy"))).Hint
+	if !strings.HasSuffix(hint, " restore --from TMG") || strings.Contains(hint, "invitation") {
+		t.Errorf("the hint is %q", hint)
+	}
+	if words := CaseWords(g.App, restoreplan.NewDisk); !strings.Contains(words, "backup peers") {
+		t.Errorf("%q is wrong for a restore without a file", words)
+	}
+}
 
 func TestTheOnlySurvivorIsToldWhatItsNodeWaitsFor(t *testing.T) {
 	recovered := map[restoreplan.Action]bool{restoreplan.Recover: true}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
@@ -128,6 +129,10 @@ func (s *setup) askStaffAddress() error {
 		if !strings.Contains(address, "://") {
 			address = "https://" + nodeconfig.WithPort(strings.TrimSuffix(address, "/"), now.People)
 		}
+		if hasIncompleteIP(address) {
+			words := s.T("harus nama DNS, atau alamat IP yang lengkap", "must be a DNS name, or a complete IP address")
+			return exit.Usagef("--people-url", "%s", words)
+		}
 		values := map[string]string{"people": now.People}
 		if address != suggestion {
 			values["people-url"] = strings.ToLower(address)
@@ -137,6 +142,17 @@ func (s *setup) askStaffAddress() error {
 		}
 		return s.propose(values)
 	})
+}
+
+// hasIncompleteIP reports whether a host ends in a number and is no IP address. A browser never looks such a name up.
+func hasIncompleteIP(address string) bool {
+	u, err := url.Parse(address)
+	if err != nil {
+		return false // the check of the settings refuses it
+	}
+	host := u.Hostname()
+	_, err = strconv.Atoi(host[strings.LastIndexByte(host, '.')+1:])
+	return err == nil && net.ParseIP(host) == nil
 }
 
 // warnOfNewStaffAddress asks the node while it still runs at the former address.
