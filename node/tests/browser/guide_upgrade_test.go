@@ -63,7 +63,7 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	gwa.receive(arrived, newcomer, "Sesuai daftar")
 	for _, b := range all {
 		w.until("all four handovers in the ledger of "+b.code, func() bool {
-			return strings.Count(b.server.Run("serasi ledger log"), " receive ") == 4
+			return strings.Count(b.server.Run("serasi ledger log --limit 100"), " receive ") == 4
 		})
 		b.server.Run("serasi ledger verify")
 	}
