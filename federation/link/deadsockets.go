@@ -112,6 +112,7 @@ func (e *Endpoint) checkSockets(member string, suspects []*socket) {
 
 	var foundAt atomic.Pointer[netip.Addr] // where a new direct connection has found the member
 	var sinceProof, sincePatience lossCount
+	toRelay := slices.DeleteFunc(slices.Clone(suspects), func(one *socket) bool { return !one.toRelay })
 	isDialling := false
 	for tick := time.Tick(watchEvery / 2); awaitTick(ctx, tick); {
 		states, now := e.sockets.read(suspects), time.Now()
@@ -129,9 +130,11 @@ func (e *Endpoint) checkSockets(member string, suspects []*socket) {
 			e.closeDead(member, suspects, foundAt.Load())
 			return
 		}
-		isOnlySilentMember := now.Sub(began) > relayPatience && e.sockets.anyHeardSince(began.Add(relayPatience/2))
+		// anyHeardSince reads every socket of the node, so only the checks of relays ask it at each tick.
+		isRelayOverdue := len(toRelay) > 0 && now.Sub(began) > relayPatience
+		isOnlySilentMember := isRelayOverdue && e.sockets.anyHeardSince(began.Add(relayPatience/2))
 		if isOnlySilentMember && sincePatience.isEnough(states, now) {
-			closeSockets(slices.DeleteFunc(slices.Clone(suspects), func(one *socket) bool { return !one.toRelay }))
+			closeSockets(toRelay)
 		}
 	}
 }
