@@ -30,6 +30,9 @@ func Cancelled(db *DB) (n int) {
 	return n
 }
 
+// TakesLateUpdates reports whether queued updates would still join the commit that is under way.
+func TakesLateUpdates(db *DB) bool { return db.figures.hanging() < joinWindow }
+
 // RowTest seals and opens one row, for the fuzz targets of the decoders.
 type RowTest struct {
 	pack *packer

@@ -183,7 +183,7 @@ func TestConcurrentUpdatesShareOneCommit(t *testing.T) {
 	<-held
 	boom := errors.New("boom")
 	errs := make([]error, 40)
-	before := db.Stats().Commits
+	before := db.Stats()
 	cancelled, cancel := context.WithCancel(t.Context())
 	for i := range errs {
 		wg.Go(func() {
@@ -197,13 +197,16 @@ func TestConcurrentUpdatesShareOneCommit(t *testing.T) {
 	wait.For(t, "the queue", func() bool { return store.Queued(db) == len(errs) })
 	cancel()
 	wait.For(t, "the cancelled one", func() bool { return store.Cancelled(db) == 1 })
+	wait.For(t, "the end of the time to join the blocking update", func() bool { return !store.TakesLateUpdates(db) })
 	close(gate)
 	wg.Wait()
 	kept := checkOutcomes(t, errs, boom)
 	if n, _ := get[int](t, db, table.Notes, "c1", "a"); n != kept {
 		t.Errorf("%d updates counted, want %d", n, kept)
 	}
-	if got := db.Stats().Commits - before; got != 2 {
+	// The writer counts a commit only after it has answered the callers.
+	wait.For(t, "the count of all updates", func() bool { return db.Stats().Updates-before.Updates > uint64(len(errs)) })
+	if got := db.Stats().Commits - before.Commits; got != 2 {
 		t.Errorf("%d commits, want one for the blocking update and one for all others", got)
 	}
 }
