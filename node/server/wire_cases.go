@@ -158,6 +158,7 @@ func (n *Node) openPrivacy() (err error) {
 		Shred:           n.folder.DB.Shred,
 		Zone:            n.folder.Zone,
 		TableHooks:      n.tableHooks,
+		Damaged:         n.folder.DamagedCases,
 		RemoveFromIndex: n.dropFromIndexes,
 	})
 	if err != nil {

@@ -201,6 +201,9 @@ func (p *Service) ConfirmErasure(ctx context.Context, by domain.Actor, id string
 			return domain.Conflict.Because("the person has other cases than when this was asked; ask again")
 		}
 		e.Confirmed, e.Second = p.clock().UTC(), by.User
+		if err := p.refuseBeforeRepair(e); err != nil {
+			return err
+		}
 		if err := p.settleDebts(r, e); err != nil {
 			return err
 		}

@@ -13,8 +13,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// erasureWaitsAtMost bounds how long a server that is off delays an erasure that the person has asked for.
-// An erasure for retention has no deadline, and waits until nothing is owed.
+// erasureWaitsAtMost bounds how long a server that is off, or a damaged database, delays an erasure that the person
+// has asked for. An erasure for retention has no deadline, and waits as long as it takes.
 const erasureWaitsAtMost = 30 * 24 * time.Hour
 
 // OwedData says that an erasure cannot be confirmed yet, because it would destroy what another balai still needs.
@@ -90,6 +90,21 @@ func (e Erasure) waitsUntil() time.Time {
 	return e.Asked.Add(erasureWaitsAtMost)
 }
 
+// hasWaitedEnough reports whether e is confirmed so late that nothing may delay it any more.
+func (e Erasure) hasWaitedEnough() bool {
+	until := e.waitsUntil()
+	return !until.IsZero() && !e.Confirmed.Before(until)
+}
+
+// refuseBeforeRepair refuses a confirmation while the database is damaged. The search for the person passes over
+// lost rows, and the repair would bring them back when nothing says any more who was erased.
+func (p *Service) refuseBeforeRepair(e Erasure) error {
+	if p.cfg.Damaged() == 0 || e.hasWaitedEnough() {
+		return nil
+	}
+	return domain.Conflict.Because("the erasure may miss damaged records: confirm when the IT admin has repaired the database")
+}
+
 // refuseEarlyAsking lets an erasure be asked for while something is owed only if that starts a wait with an end.
 func (p *Service) refuseEarlyAsking(tx domain.Tx, e Erasure) error {
 	if !e.waitsUntil().IsZero() {
@@ -109,7 +124,7 @@ func (p *Service) settleDebts(tx domain.Tx, e Erasure) error {
 	if err != nil || len(found.creditors) == 0 {
 		return err
 	}
-	if until := e.waitsUntil(); until.IsZero() || e.Confirmed.Before(until) {
+	if !e.hasWaitedEnough() {
 		return found.refusal()
 	}
 	notice := access.Notice{Kind: access.NoticeUnsent, Number: e.Numbers[0], About: e.ID, By: found.creditorCodes()}

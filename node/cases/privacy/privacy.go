@@ -13,13 +13,15 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Config is what a Service needs. All but TableHooks is required.
+// Config is what a Service needs. All but TableHooks and Damaged is required.
 type Config struct {
 	Accounts *access.Accounts
 	// Shred erases cases for good, with their keys.
 	Shred func(ctx context.Context, owners ...string) error
 	// TableHooks find what is kept of a person beside their cases, and the codes that features gave out. nil: there is nothing.
 	TableHooks func() feature.TableHookList
+	// Damaged counts the cases and other records with their own key that the store cannot read whole. nil: none.
+	Damaged func() int
 	// RemoveFromIndex takes a case out of the search index.
 	RemoveFromIndex func(id domain.CaseID)
 	Zone            *time.Location // of the balai: days begin at its midnight
@@ -53,6 +55,9 @@ func New(c Config) (*Service, error) {
 	}
 	if c.TableHooks == nil {
 		c.TableHooks = func() feature.TableHookList { return nil }
+	}
+	if c.Damaged == nil {
+		c.Damaged = func() int { return 0 }
 	}
 	a := c.Accounts
 	return &Service{

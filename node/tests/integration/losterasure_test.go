@@ -3,9 +3,11 @@ package integration_test
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"go.etcd.io/bbolt"
 
@@ -71,5 +73,67 @@ func testDiscardOfLostUpload(t *testing.T) {
 	srk.Stop()
 	if left := removeOwner(t, srk, upload.ID); left > 0 {
 		t.Errorf("%d rows of the upload are back", left)
+	}
+}
+
+// askErasureBesideLostVisit asks for the erasure of somebody whose visit at the counter only the daily backup has.
+func askErasureBesideLostVisit(t *testing.T, c *nodetest.Cluster, b *nodetest.Balai) (client.Erasure, client.Ticket, nodetest.Admin) {
+	t.Helper()
+	visit, err := b.As("desk").GiveTicket(t.Context(), client.Arrival{Name: "Sumirah", Need: "kursi roda", State: "served"})
+	must(t, err)
+	opened := b.Open("Sumirah", nil)
+	b.Close(opened)
+	admin := loseAfterBackup(t, c, b, "visitor "+visit.ID)
+	erasure, err := b.As("head").AskErasure(t.Context(), string(opened.ID), onRequest)
+	must(t, err)
+	return erasure, visit, admin
+}
+
+func TestAnErasureWaitsForTheRepairThatBringsBackAVisit(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testErasureBesideLostVisit)
+}
+
+func testErasureBesideLostVisit(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK")
+	srk := c.Of("SRK")
+	erasure, visit, admin := askErasureBesideLostVisit(t, c, srk)
+	confirm := func() error { return errOf(srk.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID)) }
+	if err := confirm(); !strings.Contains(fmt.Sprint(err), "has repaired the database") {
+		t.Errorf("want a refusal that names the repair, got %v", err)
+	}
+	admin.Repair()
+	srk.Start()
+	if err := confirm(); !strings.Contains(fmt.Sprint(err), "look at the erasure again") {
+		t.Errorf("want a refusal until somebody has seen the visit, got %v", err)
+	}
+	if err := confirm(); err != nil {
+		t.Errorf("after the repair: %v", err)
+	}
+	srk.Stop()
+	if left := removeOwner(t, srk, "visitor "+visit.ID); left > 0 {
+		t.Errorf("%d rows of the visit outlive the erasure", left)
+	}
+}
+
+func TestDamageDelaysAnErasureOnRequestForThirtyDays(t *testing.T) {
+	long.Test(t)
+	virtual.Test(t, testErasureWithoutRepair)
+}
+
+func testErasureWithoutRepair(t *testing.T) {
+	c := nodetest.Start(t, nil, "SRK")
+	srk := c.Of("SRK")
+	erasure, _, _ := askErasureBesideLostVisit(t, c, srk)
+	confirm := func(afterDays time.Duration) error {
+		srk.SetClock(afterDays * 24 * time.Hour)
+		srk.RenewTokens()
+		return errOf(srk.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID))
+	}
+	if err := confirm(29); !strings.Contains(fmt.Sprint(err), "has repaired the database") {
+		t.Errorf("after 29 days: want a refusal that names the repair, got %v", err)
+	}
+	if err := confirm(31); err != nil {
+		t.Errorf("after 31 days: %v", err)
 	}
 }
