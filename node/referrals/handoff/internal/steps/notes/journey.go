@@ -167,7 +167,8 @@ func (svc *Service) SendRefusedDeparture(tx domain.Tx, id domain.HandoffID) erro
 		return err
 	}
 	isNewestMove := !rec.Departed.IsZero() && rec.Journey.DepartureTold.IsZero()
-	if !rec.HasFailed() || rec.Erased || !isNewestMove {
+	mustTell := rec.HasFailed() && !rec.Erased && isNewestMove
+	if !mustTell {
 		return nil
 	}
 	note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.cfg.Records.Now()}
