@@ -135,6 +135,33 @@ func TestASilentBackupPeerThatOnlyTheCopyNamesIsReported(t *testing.T) {
 	})
 }
 
+// A confirmed repair skips the access review, although SRK may have a later revocation.
+func TestARepairIsNotConfirmedWhileABackupPeerThatOnlyTheFolderNamesIsSilent(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w := newWorld(t, tick)
+		mgl := w.of("MGL")
+		mgl.waitKeptAt("lama", "GWA", "SRK")
+		back, _, err := w.burn()
+		w.must(err)
+		isConfirmed := func() bool {
+			answer, err := askMembers(t.Context(), mgl, []domain.BalaiCode{"GWA", "SRK"}, back)
+			w.must(err)
+			return answer.Confirmed
+		}
+		if !isConfirmed() {
+			t.Fatal("both backup peers answer and have no more, and the repair is not confirmed")
+		}
+
+		w.of("SRK").stop()
+		w.change(func() { delete(w.said, "SRK") })
+		w.silence(true, "SRK")
+		if isConfirmed() {
+			t.Error("the repair is confirmed without an answer from SRK")
+		}
+	})
+}
+
 func TestABackupPeerThatLacksWhatItClaimsIsNamed(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {

@@ -76,28 +76,36 @@ type PeerAnswer struct {
 }
 
 // AskPeers compares a repaired folder with the backup peers, and stores the revocations that it lacks.
-func AskPeers(ctx context.Context, f *datadir.Folder) (answer PeerAnswer, err error) {
+func AskPeers(ctx context.Context, f *datadir.Folder) (PeerAnswer, error) {
+	line, err := member.Call(f.Config, f.ID)
+	if err != nil {
+		return PeerAnswer{}, nil //nolint:nilerr // a repair needs no network
+	}
+	defer line.Close() //nolint:errcheck // it has only asked
+	return askMembers(ctx, line, line.Members, f)
+}
+
+func askMembers(ctx context.Context, line Line, members []domain.BalaiCode, f *datadir.Folder) (answer PeerAnswer, err error) {
 	var was chain
 	var taken takeover
 	if err := errors.Join(f.Setting(chainRow, &was), f.Setting(takeoverRow, &taken)); err != nil {
 		return answer, err
 	}
-	line, err := member.Call(f.Config, f.ID)
-	if err != nil {
-		return answer, nil //nolint:nilerr // a repair needs no network
-	}
-	defer line.Close() //nolint:errcheck // it has only asked
 	var got Restored
-	holdings := survey(ctx, line, line.Members)
+	holdings := survey(ctx, line, members)
 	if err := got.compareWith(ctx, line, holdings, f, was); err != nil {
 		return answer, err
 	}
-	answer = PeerAnswer{Newer: got.Newer, Confirmed: got.Heard && got.Newer.IsZero()}
-	for _, h := range holdings {
-		if slices.ContainsFunc(h.BackupPeers, func(code domain.BalaiCode) bool { return holdings[code] == nil }) {
-			answer.Confirmed = false
-		}
+	silent, err := silentBackupPeers(f, holdings)
+	if err != nil {
+		return answer, err
 	}
+	anySilent := len(silent) > 0
+	for _, h := range holdings { // the members may know of a backup peer that was chosen after the source was made
+		anySilent = anySilent || slices.ContainsFunc(h.BackupPeers, func(code domain.BalaiCode) bool { return holdings[code] == nil })
+	}
+	noneHasMore := got.Heard && got.Newer.IsZero()
+	answer = PeerAnswer{Newer: got.Newer, Confirmed: noneHasMore && !anySilent}
 	return answer, f.SaveSetting(ctx, takeoverRow, taken) // it is the same incarnation
 }
 
