@@ -196,6 +196,13 @@ func testHostileAppendsAreRefused(t *testing.T) {
 		"guest given a vote": func() (ledger.NodeID, *raft.AppendEntriesRequest) {
 			return s.fallen, s.append(s.fallen, &raft.Log{Type: raft.LogConfiguration, Data: configuration(append(others, voter(s.guest))...)})
 		},
+		"guest keeps the vote of a forged repetition": func() (ledger.NodeID, *raft.AppendEntriesRequest) {
+			withGuest := configuration(append(others, voter(s.guest))...)
+			r := s.append(s.fallen, &raft.Log{Type: raft.LogConfiguration, Data: withGuest})
+			repeated := &raft.Log{Index: s.state.Last, Term: s.state.Term, Type: raft.LogConfiguration, Data: withGuest}
+			r.PrevLogEntry, r.Entries = s.state.Last-1, append([]*raft.Log{repeated}, r.Entries...)
+			return s.fallen, r
+		},
 		"another incarnation given a vote": func() (ledger.NodeID, *raft.AppendEntriesRequest) {
 			twin := raft.Server{ID: raft.ServerID(raftID(s.fallen, 9).String()), Address: raft.ServerAddress(s.fallen)}
 			return s.fallen, s.append(s.fallen, &raft.Log{Type: raft.LogConfiguration, Data: configuration(twin)})

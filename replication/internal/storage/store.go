@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 
 	"serasi/replication/internal/disk"
+	"serasi/replication/internal/fsm"
 )
 
 // cachedEntries are kept in memory in front of the log; followers nearly always
@@ -105,6 +106,24 @@ func (s *Store) End() uint64 {
 		return 0
 	}
 	return b.End()
+}
+
+// ConfigurationAt returns Raft's configuration at an index that is not before the newest snapshot.
+func (s *Store) ConfigurationAt(index uint64) (raft.Configuration, error) {
+	b, err := s.Bounds()
+	if err != nil {
+		return raft.Configuration{}, err
+	}
+	for ; index > b.Snapshot; index-- {
+		var e raft.Log
+		if err := s.Logs.GetLog(index, &e); err != nil {
+			return raft.Configuration{}, fmt.Errorf("look for a configuration in entry %d: %w", index, err)
+		}
+		if e.Type == raft.LogConfiguration {
+			return fsm.DecodeConfiguration(e.Data)
+		}
+	}
+	return b.configuration, nil
 }
 
 // PrepareStart returns the bounds as it finds them. It empties a log that ends before the snapshot, because that would

@@ -139,10 +139,9 @@ func (g *guard) isRaftVoter(id, peer string) bool {
 	return false
 }
 
-// checkAppend checks the order, terms, time stamps and Raft configurations of the entries in an AppendEntries request.
+// checkAppend checks the order and terms of all entries in an AppendEntries request, and then those that Raft will store.
 func (g *guard) checkAppend(req *raft.AppendEntriesRequest) error {
 	previousTerm := req.PrevLogTerm
-	conf := g.configuration()
 	for i, e := range req.Entries {
 		hasNextIndex := e.Index == req.PrevLogEntry+1+uint64(i)
 		hasPossibleTerm := previousTerm <= e.Term && e.Term <= req.Term
@@ -150,34 +149,36 @@ func (g *guard) checkAppend(req *raft.AppendEntriesRequest) error {
 			return fmt.Errorf("entry %d is out of order", e.Index)
 		}
 		previousTerm = e.Term
-		if err := errors.Join(g.checkNotRewritten(e), g.checkStamp(e, req, conf)); err != nil {
+		if err := g.checkNotRewritten(e); err != nil {
+			return fmt.Errorf("entry %d: %w", e.Index, err)
+		}
+	}
+	return g.checkNewEntries(req, g.newEntries(req))
+}
+
+// checkNewEntries checks the time stamps and Raft configurations of the entries that continue this node's log.
+func (g *guard) checkNewEntries(req *raft.AppendEntriesRequest, entries []*raft.Log) error {
+	if len(entries) == 0 {
+		return nil
+	}
+	conf, err := g.configurationBefore(entries[0].Index)
+	if err != nil {
+		return err
+	}
+	for i, e := range entries {
+		if err := g.checkStamp(e, req, conf); err != nil {
 			return fmt.Errorf("entry %d: %w", e.Index, err)
 		}
 		if e.Type != raft.LogConfiguration {
 			continue
 		}
-		next, err := g.checkConfigurationEntry(req, i, conf)
-		if err != nil {
+		next := raft.DecodeConfiguration(e.Data) // verifyEntries has refused a malformed one
+		if err := g.checkConfiguration(conf, next, e.Index, entries[:i]); err != nil {
 			return fmt.Errorf("entry %d: %w", e.Index, err)
 		}
 		conf = next
 	}
 	return nil
-}
-
-// checkConfigurationEntry checks the Raft configuration in entry i of the request against the previous configuration, and returns it.
-func (g *guard) checkConfigurationEntry(req *raft.AppendEntriesRequest, i int, old raft.Configuration) (raft.Configuration, error) {
-	e := req.Entries[i]
-	next, err := fsm.DecodeConfiguration(e.Data)
-	if err != nil {
-		return raft.Configuration{}, err
-	}
-	// An entry that is already applied needs no second check. If the append begins beyond the end of this node's log, Raft
-	// refuses all of it, and the leader sends it again after the missing entries.
-	if e.Index <= g.FSM.Applied() || req.PrevLogEntry > g.raft.LastIndex() {
-		return next, nil
-	}
-	return next, g.checkConfiguration(old, next, e.Index, req.Entries[:i])
 }
 
 // skipAppliedEntries works around a gap in hashicorp/raft, by removing from an append the entries that are already applied.
@@ -229,7 +230,7 @@ const MaxStampAhead = 5 * time.Minute
 // faulty leader could make the deadlines of all open transfers pass at once.
 func (g *guard) checkStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raft.Configuration) error {
 	entry, isCommand := fsm.CommandIn(e)
-	if !isCommand || e.Index <= g.FSM.Applied() {
+	if !isCommand {
 		return nil
 	}
 	// A sole voter commits without this node, and with only two clocks nobody can tell which one is wrong.
@@ -259,7 +260,7 @@ func (g *guard) checkStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raf
 }
 
 // checkConfiguration returns an error if the Raft configuration at index gives a server a role that the ledger does not.
-// batch holds the entries before it in the same append.
+// batch holds the new entries before it in the same append.
 func (g *guard) checkConfiguration(old, next raft.Configuration, index uint64, batch []*raft.Log) error {
 	roster := g.FSM.Roster()
 	if !roster.Founded {

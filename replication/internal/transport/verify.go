@@ -26,7 +26,9 @@ func (g *guard) verifyEntries(cmd any) error {
 			if e.Index > applied {
 				err = g.verifyCommand(e, members, applied)
 			}
-		case raft.LogConfiguration, raft.LogNoop, raft.LogBarrier:
+		case raft.LogConfiguration:
+			_, err = fsm.DecodeConfiguration(e.Data)
+		case raft.LogNoop, raft.LogBarrier:
 		default: // the deprecated peer types replace the whole configuration
 			err = fmt.Errorf("type %v is not used here", e.Type)
 		}
