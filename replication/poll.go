@@ -173,7 +173,11 @@ func (rep *Replica) pollOnce() (again bool) {
 		}
 		again = !q.isOver
 	})
-	rep.noteBlocked(q)
+	if rep.noteBlocked(q) {
+		// The silence may be that of a leader which has found this node reverted. Only a handshake says so, and a node
+		// with a claim dials nobody for votes.
+		rep.wg.Go(rep.greetVoters)
+	}
 	return again || len(rep.standingClaims()) > 0
 }
 
@@ -280,6 +284,10 @@ func (rep *Replica) noteClaim(q *inquiry, asked question, claim instance.Claim) 
 		}
 		_, wasChallenged = q.challenge[asked.member]
 	})
+	if hasClaim && standing[i].Hash == claim.Hash {
+		// After a start the member is asked for few events. That must not undo a longer proof, which it may never repeat.
+		claim.Shown = max(claim.Shown, standing[i].Shown)
+	}
 	switch {
 	case isProof && (asked.isChallenge || !wasChallenged):
 		rep.storeClaim(claim)
@@ -310,9 +318,9 @@ func (rep *Replica) mostVotersAnswered(q *inquiry, since time.Time) bool {
 }
 
 // noteBlocked tells a blocked election from an ordinary outage, in which too few voters are on.
-func (rep *Replica) noteBlocked(q *inquiry) {
+func (rep *Replica) noteBlocked(q *inquiry) (isBlocked bool) {
 	lately := time.Now().Add(-2*rep.conf.Timing.Heartbeat - rep.conf.Timing.RPC)
-	isBlocked := len(rep.standingClaims()) > 0 && !rep.followsAnother() && rep.mostVotersAnswered(q, lately)
+	isBlocked = len(rep.standingClaims()) > 0 && !rep.followsAnother() && rep.mostVotersAnswered(q, lately)
 	rep.poll.mu.Lock()
 	defer rep.poll.mu.Unlock()
 	switch {
@@ -321,6 +329,15 @@ func (rep *Replica) noteBlocked(q *inquiry) {
 	case rep.poll.blockedSince.IsZero():
 		rep.poll.blockedSince = time.Now()
 	}
+	return isBlocked
+}
+
+func (rep *Replica) greetVoters() {
+	var codes []string
+	for _, code := range rep.otherVoters() {
+		codes = append(codes, string(code))
+	}
+	rep.dialAll(codes)
 }
 
 func (rep *Replica) followsAnother() bool {

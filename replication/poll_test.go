@@ -39,6 +39,19 @@ func newExample(t *testing.T, tune func(*replication.Config)) example {
 	return e
 }
 
+// newExampleWithOneEventAtTheCandidate lets the voter that is off store one more event first. That voter does not poll.
+func newExampleWithOneEventAtTheCandidate(t *testing.T) example {
+	t.Helper()
+	e := newFederationOfFour(t, nil)
+	e.takeImage(e.victim)
+	e.commit(e.leader)
+	e.settled(e.before + 1)
+	e.switchOff(e.behind)
+	e.commitLaterEvents()
+	replication.Omit(&e.nodes[e.behind].conf, replication.MembersArePolled)
+	return e
+}
+
 func newFederationOfFour(t *testing.T, tune func(*replication.Config)) example {
 	t.Helper()
 	tr := newTrial(t, 3, tune)
@@ -147,14 +160,19 @@ func TestARevertedVoterCannotOutvoteAMemberThatRemembers(t *testing.T) {
 		e.requireBlocked()
 	})
 	virtual.Run(t, "the candidate has some of the events", func(t *testing.T) {
-		e := newFederationOfFour(t, nil)
-		e.takeImage(e.victim)
-		e.commit(e.leader)
-		e.settled(e.before + 1)
-		e.switchOff(e.behind)
-		e.commitLaterEvents()
-		replication.Omit(&e.nodes[e.behind].conf, replication.MembersArePolled)
+		e := newExampleWithOneEventAtTheCandidate(t)
 		e.revertVictim()
+		e.requireBlocked()
+	})
+	virtual.Run(t, "the member shows all its events, and after the voter's restart only the first", func(t *testing.T) {
+		e := newExampleWithOneEventAtTheCandidate(t)
+		e.revertVictim()
+		e.requireBlocked()
+		e.switchOff(e.behind)
+		e.restart(e.victim)
+		e.pass(trialTimeout)
+		e.switchOff(e.member)
+		e.switchOn(e.behind)
 		e.requireBlocked()
 	})
 	virtual.Run(t, "the network is connected after the start", func(t *testing.T) {
@@ -173,6 +191,21 @@ func TestARevertedVoterCannotOutvoteAMemberThatRemembers(t *testing.T) {
 		e.switchOff(e.member)
 		e.restart(e.victim, e.behind)
 		e.requireBlocked()
+	})
+}
+
+// The leader finds the victim's log too short, and stops calling it. The victim has a claim, so it asks for no votes.
+func TestAVoterThatALeaderHasFoundRevertedHearsOfIt(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		e := newExample(t, nil)
+		e.switchOn(e.behind)
+		e.settled(e.before + laterEvents)
+		e.revert(e.victim)
+		e.mesh.refuseDials(e.victim, e.leader, true)
+		e.switchOn(e.victim)
+		e.pass(5 * trialTimeout)
+		e.mesh.refuseDials(e.victim, e.leader, false)
+		e.requireWholeHistory()
 	})
 }
 

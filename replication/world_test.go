@@ -128,21 +128,22 @@ func (f *federation) offer(t testing.TB, from, to ledger.NodeID, size int) ledge
 type mesh struct {
 	network *memnet.Network // nil in a benchmark, which uses TCP
 
-	mu    sync.Mutex // guards what follows
-	addrs map[string]string
-	logs  map[string]*replication.Replica
-	cut   map[string]bool                                 // cut off from all others
-	still map[string]bool                                 // takes calls and never answers
-	lies  map[string]func(from uint64) []byte             // what a member teaches instead of the truth
-	shows map[string]func(from uint64, signed int) []byte // what a member shows instead of its evidence
-	wrote map[[2]string]int                               // writes from one to another, as the caller of the connection
+	mu     sync.Mutex // guards what follows
+	addrs  map[string]string
+	logs   map[string]*replication.Replica
+	cut    map[string]bool                                 // cut off from all others
+	still  map[string]bool                                 // takes calls and never answers
+	noDial map[[2]string]bool                              // the first cannot dial the second for Raft
+	lies   map[string]func(from uint64) []byte             // what a member teaches instead of the truth
+	shows  map[string]func(from uint64, signed int) []byte // what a member shows instead of its evidence
+	wrote  map[[2]string]int                               // writes from one to another, as the caller of the connection
 }
 
 func newMesh(t testing.TB) *mesh {
 	return &mesh{
 		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]*replication.Replica{}, cut: map[string]bool{},
-		still: map[string]bool{},
-		lies:  map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
+		still: map[string]bool{}, noDial: map[[2]string]bool{},
+		lies: map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
 		shows: map[string]func(uint64, int) []byte{},
 	}
 }
@@ -178,6 +179,13 @@ func (m *mesh) set(code string, cut bool) {
 	m.cut[code] = cut
 }
 
+// refuseDials makes new Raft connections fail in one direction.
+func (m *mesh) refuseDials(from, to ledger.NodeID, isRefused bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.noDial[[2]string{string(from), string(to)}] = isRefused
+}
+
 // calls is how often one node has written to another.
 func (m *mesh) calls(from, to ledger.NodeID) int {
 	m.mu.Lock()
@@ -210,7 +218,10 @@ func (p *port) Listener() net.Listener { return identifying{p.ln, p} }
 
 func (p *port) Dial(ctx context.Context, code string) (net.Conn, error) {
 	addr, _ := p.find(p.code, code)
-	if addr == "" {
+	p.mu.Lock()
+	isRefused := p.noDial[[2]string{p.code, code}]
+	p.mu.Unlock()
+	if addr == "" || isRefused {
 		return nil, errors.New("cut")
 	}
 	return dialAs(ctx, p.mesh, p.code, code, addr)
