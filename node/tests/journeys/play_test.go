@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/api/staffapi"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/staffing"
@@ -241,6 +242,9 @@ func (w *world) letMonthsPass() {
 		}
 		w.sender.SignInAgain(nurse, "read", "write")
 		w.destination.SignInAgain(nurse, "read", "write")
+		morning := firstMorning.AddDate(0, 0, w.today)
+		w.awaitStatus("a ledger of today", func(s staffapi.Status) bool { return !s.Ledger.Time.Before(morning) })
+		w.settle()
 	}
 	for _, p := range w.people {
 		if p.isOpen() {
@@ -268,8 +272,24 @@ func (w *world) playDay() bool {
 	for _, p := range playing {
 		w.awaitLedger(p)
 	}
+	w.awaitEmptyOutboxes()
 	w.settle()
 	return true
+}
+
+// awaitEmptyOutboxes keeps each step on its day. After the clocks were moved, the leader takes no command until it
+// has asked another voter for the time. A departure that it took on the next day would begin its term too late.
+func (w *world) awaitEmptyOutboxes() {
+	w.awaitStatus("an empty outbox", func(s staffapi.Status) bool { return s.Outbox.Pending == 0 })
+}
+
+func (w *world) awaitStatus(what string, yes func(staffapi.Status) bool) {
+	for _, b := range []*balai{w.sender, w.destination} {
+		w.cluster.WaitFor(what+" at "+b.Code, func() bool {
+			status, err := b.Status()
+			return err == nil && yes(status)
+		})
+	}
 }
 
 func (w *world) goToDay(n int) {
