@@ -144,7 +144,8 @@ func awaitAction(c *nodetest.Cluster, b *nodetest.Balai, act string) (id string)
 func TestAGeneratedTypeScriptClientTransfersACase(t *testing.T) {
 	long.ProofOnly(t)
 	t.Parallel()
-	tools := npm.Install(t, "openapi-fetch@0.17.0", "openapi-typescript@7.13.0", "typescript@5.9.3", "@types/node@20.19.0")
+	// openapi-typescript works only with TypeScript 5.
+	tools := npm.Install(t, "openapi-fetch@0.17.0", "openapi-typescript@7.13.0", "typescript@5.9.3", "@types/node@26.6.13")
 	tools.Copy("testdata/transfer.ts")
 	c := nodetest.Start(t, nil, "MGL", "SRK")
 	from, to := c.Of("MGL"), c.Of("SRK")

@@ -15,7 +15,7 @@ const answersFolder = "FHIR_ANSWERS"
 // It runs all other tests once more, and judges what the API said in them.
 func TestAllThatIsSentIsValidByTheDefinitionsOfR4(t *testing.T) {
 	long.ProofOnly(t)
-	others, dir := npm.Install(t, "@medplum/core@4.5.2", "@medplum/definitions@4.5.2"), t.TempDir()
+	others, dir := npm.Install(t, "@medplum/core@5.2.13", "@medplum/definitions@5.2.13"), t.TempDir()
 	tests := exec.CommandContext(t.Context(), os.Args[0], "-test.skip", t.Name())
 	tests.Env = append(os.Environ(), answersFolder+"="+dir)
 	others.Copy("testdata/valid.mjs")

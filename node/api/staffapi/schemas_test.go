@@ -46,7 +46,7 @@ func TestDumpDocument(t *testing.T) {
 
 func TestRedoclyFindsNoErrorInTheDocument(t *testing.T) {
 	long.Test(t)
-	tools := npm.Install(t, "@redocly/cli@2.83.0")
+	tools := npm.Install(t, "@redocly/cli@2.101.1")
 	document := newWorld(t).do("", "GET", base+"/openapi.json", "").want(200).Body.Bytes()
 	if err := os.WriteFile(filepath.Join(tools.Dir, "openapi.json"), document, 0o600); err != nil {
 		t.Fatal(err)
@@ -57,7 +57,7 @@ func TestRedoclyFindsNoErrorInTheDocument(t *testing.T) {
 		return redocly.CombinedOutput()
 	}
 	if said, err := run("--version"); err != nil {
-		t.Skipf("not tried, for want of Node.js 20.19: %s\n%s", t.Name(), said)
+		t.Skipf("not tried, for want of Node.js 26: %s\n%s", t.Name(), said)
 	}
 	if said, err := run("lint", "--extends", "recommended", "--format", "summary", "openapi.json"); err != nil {
 		t.Errorf("%v:\n%s", err, said)

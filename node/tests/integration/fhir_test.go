@@ -112,7 +112,7 @@ func testAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 func TestAFHIRClientThatOthersWroteRefersAndFollows(t *testing.T) {
 	long.ProofOnly(t)
 	t.Parallel()
-	others := npm.Install(t, "fhir-kit-client@2.0.3", "@medplum/core@4.5.2", "@medplum/definitions@4.5.2")
+	others := npm.Install(t, "fhir-kit-client@2.0.3", "@medplum/core@5.2.13", "@medplum/definitions@5.2.13")
 	others.Copy(fhirSamples+"hospital.mjs", fhirSamples+"valid.mjs", fhirSamples+"referral.json", fhirSamples+"approval.json")
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")

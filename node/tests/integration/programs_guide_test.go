@@ -103,12 +103,12 @@ func isPartOf(part, whole any) bool {
 }
 
 // openAPIGenerator is a generator that nobody here wrote.
-const openAPIGenerator = "swagger-typescript-api@13.2.16"
+const openAPIGenerator = "swagger-typescript-api@13.15.0"
 
 func TestAGeneratedClientHandsInARequest(t *testing.T) {
 	long.ProofOnly(t)
 	t.Parallel()
-	tools := npm.Install(t, openAPIGenerator, "typescript@5.9.3")
+	tools := npm.Install(t, openAPIGenerator, "typescript@7.1.2")
 	dir := tools.Dir
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
