@@ -55,6 +55,10 @@ linters:
         text: clocks are set back
       - path: _test\.go
         linters: [errcheck, bodyclose]
+      # A balai may have such a recovery key, so tests make them.
+      - path: _test\.go
+        linters: [staticcheck]
+        text: age\.GenerateX25519Identity is deprecated
 formatters:
   enable:
     - gofmt

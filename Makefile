@@ -27,10 +27,10 @@ QUICK_GO := GOGC=400 $(GO)
 export RAPID_SEED ?= 1
 
 # Each tool is built once, as bin/NAME-VERSION.
-golangci-lint := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
+golangci-lint := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
 gotestsum     := gotest.tools/gotestsum@v1.13.0
-govulncheck   := golang.org/x/vuln/cmd/govulncheck@v1.1.4
-nfpm          := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.44.0
+govulncheck   := golang.org/x/vuln/cmd/govulncheck@v1.11.0
+nfpm          := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.2
 tool           = bin/$(subst @,-,$(notdir $($1)))
 LINTER        := $(call tool,golangci-lint)
 GOTESTSUM     := $(call tool,gotestsum)

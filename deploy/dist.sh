@@ -7,7 +7,7 @@ nfpm=$1 arches=$2 laptops=$3
 
 # Go's patch releases fix weaknesses in TLS and HTTP, which become part of the program. go.mod does not ask for one,
 # so that the demo and the tests work with any.
-oldest_go=go1.26.8
+oldest_go=go1.27.5
 installed_go=$("$GO" env GOVERSION)
 if ! printf '%s\n' "$oldest_go" "$installed_go" | LC_ALL=C sort -V -C; then
     echo "dist: a release needs $oldest_go or later, and this is $installed_go. Run: GOTOOLCHAIN=$oldest_go make dist" >&2

@@ -5,5 +5,5 @@
 // out. The generators are pinned, so the same source gives the same bytes.
 package federationpb
 
-//go:generate go run github.com/bufbuild/buf/cmd/buf@v1.50.0 lint
-//go:generate go run github.com/bufbuild/buf/cmd/buf@v1.50.0 generate
+//go:generate go run github.com/bufbuild/buf/cmd/buf@v1.76.0 lint
+//go:generate go run github.com/bufbuild/buf/cmd/buf@v1.76.0 generate

@@ -1,7 +1,8 @@
 module serasi/deploy/kubernetes/testdata
 
-go 1.26
+go 1.27.0
 
+// The manifests are checked against the oldest Kubernetes that they name.
 require (
 	k8s.io/api v0.32.3
 	k8s.io/apimachinery v0.32.3

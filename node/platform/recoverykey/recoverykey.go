@@ -44,6 +44,7 @@ func RecipientOf(key string) (string, error) {
 
 // ParseRecipients reads the public halves of keys. The error is Invalid.
 func ParseRecipients(text string) ([]age.Recipient, error) {
+	//nolint:staticcheck // the keys of pieces are X25519, and so may be a recovery key that a balai has brought
 	to, err := age.ParseRecipients(strings.NewReader(text))
 	if err != nil {
 		return nil, domain.Invalid.Because("the recovery key is not one")

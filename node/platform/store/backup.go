@@ -109,7 +109,7 @@ func TrialKey(recipients string) (recipient, identity string, err error) {
 	if _, err := age.Encrypt(io.Discard, append(to, hybrid.Recipient())...); err == nil {
 		return hybrid.Recipient().String(), hybrid.String(), nil
 	}
-	classic, err := age.GenerateX25519Identity()
+	classic, err := age.GenerateX25519Identity() //nolint:staticcheck // age mixes no post-quantum key with this recovery key
 	if err != nil {
 		return "", "", fmt.Errorf("store: test key: %w", err)
 	}

@@ -68,7 +68,7 @@ func eachEntry(text []byte, f func(kind byte, payload []byte) error) error {
 // itself would add 1.6 KB to each piece. Keep the recipient secret: without it a quantum computer
 // has nothing to attack.
 func NewPieceKey(recovery string) (recipient string, sealed []byte, err error) {
-	id, err := age.GenerateX25519Identity()
+	id, err := age.GenerateX25519Identity() //nolint:staticcheck // not post-quantum, so its recipient stays secret
 	if err != nil {
 		return "", nil, fmt.Errorf("store: key of pieces: %w", err)
 	}

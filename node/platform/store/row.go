@@ -3,13 +3,11 @@ package store
 import (
 	"crypto/cipher"
 	"encoding/binary"
-	writer "encoding/json"
+	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
-	"reflect"
 
-	quick "github.com/go-json-experiment/json"
-	json "github.com/go-json-experiment/json/v1"
 	"github.com/klauspost/compress/zstd"
 
 	"serasi/node/domain"
@@ -204,10 +202,9 @@ func (c *Config) schema(t table.Name) byte { return byte(1 + len(c.Migrate[t])) 
 
 // onePass are the rules of encoding/json, without its first pass over the syntax. What they refuse is
 // read again in the usual way, for the usual error.
-var onePass = quick.JoinOptions(json.DefaultOptionsV1(), json.ReportErrorsWithLegacySemantics(false))
+var onePass = jsonv2.JoinOptions(json.DefaultOptionsV1(), json.ReportErrorsWithLegacySemantics(false))
 
-// decode reads text, written at a schema version, into a value. The library is encoding/json as
-// Go 1.27 has it: the same rules in less than half the time.
+// decode reads text, written at a schema version, into a value.
 func (c *Config) decode(t table.Name, version byte, text []byte, into any) error {
 	steps := c.Migrate[t]
 	if int(version) > 1+len(steps) {
@@ -219,14 +216,10 @@ func (c *Config) decode(t table.Name, version byte, text []byte, into any) error
 			return fmt.Errorf("store: migrate a row of table %s from schema version %d: %w", t, i+1, err)
 		}
 	}
-	if quick.Unmarshal(text, into, onePass) == nil {
+	if jsonv2.Unmarshal(text, into, onePass) == nil {
 		return nil
 	}
-	err := json.Unmarshal(text, into)
-	if wrong := (*json.UnmarshalTypeError)(nil); errors.As(err, &wrong) && wrong.Type == reflect.TypeFor[writer.Number]() {
-		err = writer.Unmarshal(text, into) // the one type of the writing library that the other does not know
-	}
-	if err != nil {
+	if err := json.Unmarshal(text, into); err != nil {
 		return fmt.Errorf("store: read a row of table %s into %T: %w", t, into, hideJSON(err))
 	}
 	return nil

@@ -29,7 +29,6 @@ const sideBySide = "cmd/tools/sidebyside"
 // touches those features only. A path stands for itself and all below it.
 // node/platform/telemetry uses gRPC because its exporter takes roots in no other form.
 var fences = map[string][]string{
-	"github.com/go-json-experiment/json":  {"node/platform/store"},
 	"go.etcd.io/bbolt":                    {"node/platform/store", "replication/internal/fsm", "replication/internal/disk", "replication/pages"},
 	"github.com/hashicorp/raft":           {"replication", "replication/internal/...", "node/tests/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication/internal/storage"},

@@ -125,7 +125,7 @@ func (s *source) fits(row types.Type, declared string) bool {
 	if inner, ok := strings.CutPrefix(name, "care.Record["); ok {
 		name = strings.TrimSuffix(inner, "]")
 	}
-	if _, unnamed := row.(*types.Struct); name == "struct{}" || name == "json.RawMessage" || declared == "any" && !unnamed {
+	if _, unnamed := row.(*types.Struct); name == "struct{}" || name == "jsontext.Value" || declared == "any" && !unnamed {
 		return true
 	}
 	return slices.ContainsFunc(strings.Split(declared, ", "), func(d string) bool {

@@ -108,6 +108,7 @@ func testAProgramRefersAndFollows(t *testing.T) {
 	refusesProgram(t, p, 409, "POST", "/referrals", `{"number":"460/1","name":"Tumini","need":"Tongkat"}`, "another referral")
 	refusesProgram(t, p, 422, "POST", "/referrals", `{"nik":"Zq12",`+paperOf("", "\x00\x01")+`}`, "documents.0.content")
 	refusesProgram(t, p, 400, "POST", "/referrals", `{"number":"2","need":"x","Zqnama":"y"}`, "Zqnama")
+	refusesProgram(t, p, 400, "POST", "/referrals", `{"number":"2","need":"x","documents":[{"title":1}]}`, "documents.0.title")
 	refusesProgram(t, p, 422, "GET", "/referrals?number=Zqwagiman&limit=0", "", "limit")
 	inbox := okOf[client.InboundReferrals](t)(staff.ListInbound(ctx, client.ListInboundQuery{}))
 	if len(inbox.Items) != 1 || len(b.Cases()) != 0 {
@@ -167,7 +168,8 @@ func testAProgramRefersAndFollows(t *testing.T) {
 	}
 
 	use := okOf[client.App](t)(b.As("head").GetApp(ctx, p.Partner)).Use
-	if text := fmt.Sprint(use); use.HandedIn != 2 || use.Errors != 4 || use.News == 0 || use.Receipts == 0 || !strings.Contains(text, "documents.0.content") || strings.Contains(text, "Zq") {
+	isCounted := use.HandedIn == 2 && use.Errors == 5 && use.News > 0 && use.Receipts > 0
+	if text := fmt.Sprint(use); !isCounted || !strings.Contains(text, "documents.0.content") || strings.Contains(text, "Zq") {
 		t.Errorf("the head reads %s", text)
 	}
 	logged, stored := nodetest.Leaks(diary.Text(), "Zqwagiman", "Zqnama", "Zq12", p.Token), b.LeaksInFolder("Zqresume", "Zqwagiman", p.Token)

@@ -14,8 +14,8 @@ import (
 	"slices"
 
 	"github.com/cloudflare/circl/group"
-	"github.com/cloudflare/circl/oprf"
-	"github.com/cloudflare/circl/zk/dleq"
+	"github.com/cloudflare/circl/oprf"    //nolint:staticcheck // not post-quantum, but all balai must use the same function
+	"github.com/cloudflare/circl/zk/dleq" //nolint:staticcheck // the proof of that function
 )
 
 const (

@@ -126,7 +126,7 @@ func (l *lane) beside(ctx context.Context, work func(context.Context) error) err
 		l.rung = true
 		if err := l.sendBatches(ctx, nil); err != nil {
 			stop()
-			<-done
+			<-done //nolint:errcheck // the work only says that it was stopped
 			return err
 		}
 	}
