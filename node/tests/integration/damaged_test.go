@@ -33,6 +33,11 @@ func testDamageAndGoodCopies(t *testing.T) {
 	good := dailyBackups(t, srk)[0]
 	srk.Stop()
 	rot(t, filepath.Join(srk.Dir, "node.db"), string(hurt.ID))
+	srk.Start()
+	srk.Close(erased)
+	erasure, err := srk.As("head").AskErasure(t.Context(), string(erased.ID), onRequest) // damage delays it for 30 days
+	must(t, err)
+	srk.Stop()
 	for days := 8; days <= 40; days += 8 {
 		for _, b := range c.Balai {
 			b.SetClock(time.Duration(days) * 24 * time.Hour)
@@ -46,7 +51,7 @@ func testDamageAndGoodCopies(t *testing.T) {
 		b.RenewTokens()
 	}
 	later := srk.Open("Tukiyem", nil)
-	eraseCase(t, srk, erased)
+	must(t, errOf(srk.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID)))
 	c.Erased(erased)
 	srk.WaitKept()
 
