@@ -49,8 +49,8 @@ func sendStyles(w http.ResponseWriter, r *http.Request, styles []byte) {
 	w.Header().Set("Content-Type", MediaTypeOf(".css"))
 	if acceptsEncoding(r, "gzip") {
 		var packed bytes.Buffer
-		z := gzip.NewWriter(&packed)
-		_, _ = z.Write(styles) // a buffer takes all
+		z, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression) // fails only for an unknown level
+		_, _ = z.Write(styles)                                     // a buffer takes all
 		_ = z.Close()
 		w.Header().Set("Content-Encoding", "gzip")
 		styles = packed.Bytes()

@@ -786,7 +786,7 @@ func CountTable(caption string, columns []string, lines []CountLine) templ.Compo
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = uses("selection").Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = uses("counted").Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
