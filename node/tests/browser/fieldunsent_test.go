@@ -43,15 +43,16 @@ func (p fieldPhone) downloadEntries() string {
 	ask(p.tab, cdpbrowser.SetDownloadBehavior, cdpbrowser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir})
 	p.tap("Tidak bisa mengirim?", "Draf tidak ikut")
 	p.tap("Unduh isian", "File di folder unduhan: 1")
-	var files []string
+	var text []byte
 	wait.For(p.t, "the download", func() bool {
-		files, _ = filepath.Glob(filepath.Join(dir, "isian-lapangan-*.json"))
-		return len(files) == 1
+		files, _ := filepath.Glob(filepath.Join(dir, "isian-lapangan-*.json"))
+		if len(files) != 1 {
+			return false
+		}
+		var err error
+		text, err = os.ReadFile(files[0])
+		return err == nil && len(text) > 0 // Chromium makes an empty file first, and then renames the download to it
 	})
-	text, err := os.ReadFile(files[0])
-	if err != nil {
-		p.t.Fatal(err)
-	}
 	return string(text)
 }
 
