@@ -58,7 +58,8 @@ func (rep *Replica) watchOwnLease() {
 		case <-current.over.Done():
 		}
 		hasLostLease := led && rep.raft.State() == raft.Follower && rep.raft.CurrentTerm() == term
-		if hasLostLease {
+		// A leader that hands over also steps down in its own term, when an answer shows it the successor's new one.
+		if hasLostLease && !rep.isHandingOver() {
 			rep.standAgain(term)
 		}
 	}

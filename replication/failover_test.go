@@ -122,6 +122,30 @@ func TestALeaderThatPausesForAboutALeaseStandsAgain(t *testing.T) {
 	}
 }
 
+// It would compete with its successor, and win just before it stops.
+func TestALeaderThatHandsOverDoesNotStandAgain(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		g := start(t, nil, five[:3]...)
+		for range 5 {
+			virtual.Sleep(30 * time.Second)
+			leader := g.leader()
+			term := leader.Status().Term
+			if leader.BeginHandover().To == "" {
+				t.Fatal("the leader names no successor")
+			}
+			g.setConnections(leader, memnet.Silent)
+			for leader.Status().Role == replication.Leader { // wait.For pauses so long that the voters would give it up
+				virtual.Sleep(20 * time.Millisecond)
+			}
+			g.setConnections(leader, memnet.Up)
+			virtual.Sleep(2 * time.Second)
+			if now := leader.Status(); now.Role == replication.Leader {
+				t.Fatalf("it has handed over in term %d, and leads in term %d", term, now.Term)
+			}
+		}
+	})
+}
+
 // Releases up to 0.9 have a lease as long as the heartbeat time-out, and so wait for Raft's own timers.
 func TestVotersWithTheLongerLeaseElectToo(t *testing.T) {
 	long.SkipWithRace(t)
