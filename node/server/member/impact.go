@@ -1,7 +1,6 @@
 package member
 
 import (
-	"context"
 	"slices"
 
 	"serasi/node/cluster/membership"
@@ -80,52 +79,4 @@ func countHeld(v ledger.View, code ledger.NodeID) (cases, handoffs int) {
 		return true
 	})
 	return cases, handoffs
-}
-
-// Estate lists what a balai answers for, which officers reassign if it is lost.
-func (m *Member) Estate(_ context.Context, code domain.BalaiCode) (out membership.Estate, err error) {
-	c, err := m.connected()
-	if err != nil {
-		return out, err
-	}
-	gone := ledger.NodeID(code)
-	err = c.checkMembers(func(v ledger.View) error {
-		if _, known := v.Member(gone); !known {
-			return domain.NotFound.Because("there is no balai %s in the federation", code)
-		}
-		out.Code = code
-		if t := v.Heard(gone); t != 0 {
-			out.Heard, out.Free = t.Time(), t.Add(ledger.Lease).Time()
-		}
-		v.Custodies(func(c ledger.Custody) bool {
-			if c.Owner == gone {
-				out.Cases = append(out.Cases, membership.HeldCase{
-					Case:  c.Case.String(),
-					Epoch: c.Epoch,
-					Since: c.Since.Time(),
-				})
-			}
-			return true
-		})
-		before := map[string]ledger.Handoff{}
-		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
-			switch {
-			case h.To != gone:
-			case h.Stage == ledger.Received && h.Ended > before[h.Case.String()].Ended:
-				before[h.Case.String()] = h
-			case h.Kind == ledger.Referral && (h.Stage == ledger.Accepted || h.Stage == ledger.InService || h.Stage == ledger.OnHold):
-				out.Referrals = append(out.Referrals, membership.HeldReferral{
-					Handoff: h.ID.String(),
-					From:    domain.BalaiCode(h.From),
-					Stage:   h.Stage.String(),
-				})
-			}
-			return true
-		})
-		for i, c := range out.Cases {
-			out.Cases[i].Before = domain.BalaiCode(before[c.Case].From)
-		}
-		return nil
-	})
-	return out, err
 }

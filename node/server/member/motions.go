@@ -326,38 +326,3 @@ func switchable(state ledger.FederationState, version int) error {
 	}
 	return nil
 }
-
-func reassignable(v ledger.View, state ledger.FederationState, s ledger.Subject, to ledger.NodeID, now ledger.Time) error {
-	gone := ledger.NodeID("")
-	if s.Kind == ledger.OfHandoff {
-		h, known := v.Handoff(s.ID())
-		switch {
-		case !known:
-			return domain.NotFound.Because("the ledger does not know this handoff")
-		case state.Version < ledger.MinVersion(ledger.Reassign, ledger.OfHandoff):
-			return refusal(ledger.NotInForce)
-		case h.Kind != ledger.Referral || h.Stage != ledger.Accepted && h.Stage != ledger.InService && h.Stage != ledger.OnHold:
-			return domain.Conflict.Because("only a service referral that was accepted and has no outcome ends this way")
-		case to != h.From:
-			return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "must be the sender: the case never left it"})
-		}
-		gone = h.To
-	} else {
-		c, known := v.Custody(s.ID())
-		if !known {
-			return domain.NotFound.Because("the ledger does not know this case")
-		}
-		if c.Owner == to {
-			return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "has the case already"})
-		}
-		gone = c.Owner
-	}
-	if m, known := v.Member(to); !known || m.Standing != ledger.Active {
-		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is no active member"})
-	}
-	if now < v.Heard(gone).Add(ledger.Lease) {
-		return domain.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", gone,
-			v.Heard(gone).Time().UTC().Format("2006-01-02 15:04 UTC"))
-	}
-	return nil
-}
