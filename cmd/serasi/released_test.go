@@ -256,6 +256,7 @@ var changes = map[string]bool{
 	".packet": true, "[].packet": true, // a start tidies packets that are no longer needed
 	".copy.asOf": true, "[].copy.asOf": true, // the destination asks the sender for changes after each start
 	"[].corrections": true, // figures of a signed month that differ by now
+	"[].appliedAt":   true, // when a member last said how far it is
 }
 
 // playDemo goes on with the demo in a folder until stop is called.

@@ -42,7 +42,7 @@ func TestProgramPackageAndDocumentsHaveOneNumber(t *testing.T) {
 }
 
 func TestOnlyTheTableOfReleasesNamesTheirCommits(t *testing.T) {
-	commit := regexp.MustCompile(`df4a718|0a263ef|fab8264|ae1a609|14743ae|48a2f04|3dfa367|1e063b2|b30fa25`)
+	commit := regexp.MustCompile(`df4a718|0a263ef|fab8264|ae1a609|14743ae|48a2f04|3dfa367|1e063b2|b30fa25|f20f21b|4f8dfec`)
 	for _, page := range manualPages(t) {
 		if found := commit.FindString(readPage(t, page)); found != "" && filepath.Base(page) != "formats.md" {
 			t.Errorf("%s names a release by its commit %s", page, found)

@@ -115,7 +115,6 @@ func (b *pilotBalai) answer(question, screen string) (string, bool) {
 		{"Does your provider guarantee", "yes"},
 		{"Fixed address that staff open", ""},
 		{"Code of the balai", b.code},
-		{"Time zone", map[string]string{"SRK": "WIB", "MGL": "WIB", "GWA": "WITA"}[b.code]}, // release 1.0 asks this
 		{"Which balai is this?", map[string]string{"SRK": "4", "MGL": "18", "GWA": "28"}[b.code]},
 		{"Your full name", b.admin.name},
 		{"Full name of the head", b.head.name},

@@ -45,12 +45,10 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	senderLooksForHer()
 
 	mgl.upgradeTo(version)
-	mgl.protectRootKey()
 	gwa.receive(toOlder, outbound, "Tidak ada keluhan", "Sesuai daftar")
 	mgl.receive(toNewer, inbound, "Tidak ada keluhan", "Sesuai daftar")
 	for _, b := range []*pilotBalai{srk, gwa} {
 		b.upgradeTo(version)
-		b.protectRootKey()
 	}
 	gwa.browse(gwa.head, "/").see("Dalam perjalanan dari")
 	for _, b := range []*pilotBalai{mgl, gwa} {
@@ -117,15 +115,6 @@ func (b *pilotBalai) publish(dist string) string {
 	return version
 }
 
-// protectRootKey follows doctor's advice on a server without a chip, whose key release 1.0 has left unprotected.
-func (b *pilotBalai) protectRootKey() {
-	b.until("key.loose at "+b.code, func() bool { return strings.Contains(b.doctor(), "key.loose") })
-	for _, line := range b.block("Changing the protection or the passphrase", 2) {
-		b.run(line)
-	}
-	b.until("the end of key.loose at "+b.code, func() bool { return !strings.Contains(b.doctor(), "key.loose") })
-}
-
 func (b *pilotBalai) upgradeTo(version string) {
 	b.until("the release at "+b.code, func() bool {
 		list := b.server.Run("serasi release list")
@@ -138,5 +127,8 @@ func (b *pilotBalai) upgradeTo(version string) {
 		if said := b.server.Run(ask); !strings.Contains(said, version) {
 			b.t.Errorf("%s at %s: %s", ask, b.code, said)
 		}
+	}
+	if said := b.doctor(); strings.Contains(said, "key.loose") {
+		b.t.Errorf("the root key of %s has lost its protection: %s", b.code, said)
 	}
 }

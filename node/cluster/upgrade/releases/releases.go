@@ -42,6 +42,7 @@ var released = []release{
 	{number{0, 8}, "1e063b2ced93a78cb21ce9469dc8e38c582ae919", 5},
 	{number{0, 9}, "b30fa25fbc68477827e653ac916dea4ce22d2578", 5},
 	{number{1, 0}, "f20f21b7a6299bf3617939290aa2e71cd6412814", 5},
+	{number{1, 1}, "4f8dfec43377e3335230b0917e17af8ebd86c962", 5},
 }
 
 func (r release) hasCommit(digits string) bool {

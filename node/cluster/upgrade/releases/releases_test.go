@@ -36,7 +36,7 @@ func TestOtherVersionsStay(t *testing.T) {
 func TestEachReleaseFollowsTheVersionsOfTheGuide(t *testing.T) {
 	page, err := os.ReadFile("../../../../deploy/guide/reference/formats.md")
 	rows := regexp.MustCompile("(?m)^\\| (\\d+\\.\\d+) \\| `(\\w+)` \\| [^|]+ \\| 1 \\w+ (\\d+) ").FindAllStringSubmatch(string(page), -1)
-	if err != nil || len(rows) < 10 {
+	if err != nil || len(rows) < 11 {
 		t.Fatalf("the guide lists %d releases: %v", len(rows), err)
 	}
 	for _, row := range rows {
@@ -66,7 +66,9 @@ func TestOtherBuildsAreJudgedOnlyAsFarAsTheirNumberTells(t *testing.T) {
 		{"1.0+1a2b3c4d", 5, releases.Follows},
 		{"1.0+1a2b3c4d", 6, releases.TooOld},
 		{"1.1+1a2b3c4d", 5, releases.Follows},
-		{"1.1+1a2b3c4d", 6, releases.Unknown},
+		{"1.1+1a2b3c4d", 6, releases.TooOld},
+		{"1.2+1a2b3c4d", 5, releases.Follows},
+		{"1.2+1a2b3c4d", 6, releases.Unknown},
 		{"1.0.0", 5, releases.Follows},
 		{"1.0.0", 99, releases.TooOld},
 		{"2.0.0", 99, releases.Unknown},

@@ -11,7 +11,7 @@ import (
 )
 
 // Number is the release that this source is, or will become. deploy/version.sh reads this line.
-const Number = "1.1"
+const Number = "1.2"
 
 // Package main sets these at the start, from the variables that the linker and the release script fill.
 var (
