@@ -74,19 +74,15 @@ func (rep *Replica) checkCandidate(code string, term, index uint64) error {
 	}
 	rep.dropEndedClaims()
 	ownTerm, ownIndex := rep.End()
-	end := []uint64{term, index}
-	isAheadOfThisNode := slices.Compare(end, []uint64{ownTerm, ownIndex}) > 0
-	applied := rep.poll.headOf(ledger.NodeID(code))
+	candidate := position{head: rep.poll.headOf(ledger.NodeID(code))}
+	// A log that is no longer than this one lacks the events too, whatever position a member has named.
+	if slices.Compare([]uint64{term, index}, []uint64{ownTerm, ownIndex}) > 0 {
+		candidate.term, candidate.index = term, index
+	}
 	for _, c := range rep.standingClaims() {
-		reachesTheEntry := isAheadOfThisNode && slices.Compare(end, []uint64{c.Term, c.Index}) >= 0
-		hasAllShown := applied >= c.Shown
-		if reachesTheEntry || hasAllShown && !c.MayHaveMore {
-			continue
+		if !candidate.meets(c) {
+			return fmt.Errorf("the candidate lacks events that %s has", c.Member)
 		}
-		if hasAllShown { // only the member's word speaks against this candidate
-			rep.poll.challenge(c.Member)
-		}
-		return fmt.Errorf("the candidate lacks events that %s has", c.Member)
 	}
 	return nil
 }

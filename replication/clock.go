@@ -23,7 +23,7 @@ import (
 
 // Clock bounds.
 const (
-	maxSkew  = time.Minute // beyond it a node neither leads nor stands
+	maxSkew  = time.Minute // beyond it a node leads only if no other does
 	maxAhead = transport.MaxStampAhead
 	maxLeap  = 24 * time.Hour // beyond what it saw pass, the only voter asks a person
 )

@@ -13,6 +13,7 @@ import (
 
 	"serasi/replication/internal/instance"
 	"serasi/replication/internal/transport"
+	"serasi/replication/ledger"
 	"serasi/replication/participation"
 )
 
@@ -28,7 +29,8 @@ func (rep *Replica) confirmPosition() {
 	for wait := rep.pollInterval(); !rep.isHalted(); wait = min(2*wait, rep.conf.Timing.Heartbeat) { // alone it may be for weeks
 		asked, need := rep.whomToAsk()
 		welcomes, disputes := rep.greet(asked)
-		if welcomes >= need && disputes == 0 {
+		hasMajority := welcomes >= need || rep.laterVotersWelcome(asked)
+		if hasMajority && disputes == 0 {
 			rep.tracker.Confirm()
 			rep.poll.nudge() // the network is up, so the members can be asked now
 		}
@@ -64,9 +66,35 @@ func (rep *Replica) whomToAsk() (others []string, need int) {
 	return others, min(len(others), voters/2+1-self)
 }
 
+// laterVoters returns the active voters by the signed events that this node knows, which may be later than its own Raft
+// configuration. The voters of that configuration may be off or gone, while most of today's are on.
+func (rep *Replica) laterVoters() (codes []string) {
+	present := rep.learner.Present()
+	for _, code := range present.Voters() {
+		if present.Members[code].Standing == ledger.Active {
+			codes = append(codes, string(code))
+		}
+	}
+	return codes
+}
+
+// laterVotersWelcome reports whether a majority of the later voters remembers no more of this node than it does.
+func (rep *Replica) laterVotersWelcome(asked []string) bool {
+	voters := rep.laterVoters()
+	others := slices.DeleteFunc(slices.Clone(voters), func(code string) bool { return code == string(rep.conf.Self) })
+	rep.greet(slices.DeleteFunc(slices.Clone(others), func(code string) bool { return slices.Contains(asked, code) }))
+	welcomes, disputes := rep.countVerdicts(others)
+	own := len(voters) - len(others)
+	return disputes == 0 && 2*(welcomes+own) > len(voters)
+}
+
 // greet dials those who have not given their verdict yet, and counts all verdicts.
 func (rep *Replica) greet(codes []string) (welcomes, disputes int) {
 	rep.dialAll(slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return rep.transport.Peers.Get(code).HasVerdict }))
+	return rep.countVerdicts(codes)
+}
+
+func (rep *Replica) countVerdicts(codes []string) (welcomes, disputes int) {
 	for _, code := range codes {
 		switch k := rep.transport.Peers.Get(code); {
 		case k.Verdict == transport.Reverted:
@@ -122,7 +150,8 @@ func (rep *Replica) confirmCopy(voters []string, since time.Time) time.Time {
 func (rep *Replica) markReverted(code string) {
 	asked, _ := rep.whomToAsk()
 	hasLed := rep.onlyVoter() && !rep.tracker.Reported().Unconfirmed
-	if hasLed || !slices.Contains(asked, code) || !rep.tracker.Has(instance.VotersAreAskedAtStart) {
+	isVoter := slices.Contains(asked, code) || slices.Contains(rep.laterVoters(), code)
+	if hasLed || !isVoter || !rep.tracker.Has(instance.VotersAreAskedAtStart) {
 		return
 	}
 	if err := rep.tracker.Update(func(s *instance.State) { s.RevertedBy = code }); err != nil {

@@ -26,10 +26,22 @@ const (
 
 var errNoEvidence = errors.New("replication: the answer is no evidence")
 
+// A position says how far a node has got.
+type position struct {
+	head        uint64 // its last event
+	term, index uint64 // of its last log entry; in evidence, of the last that it has applied
+}
+
+// meets reports whether a node at this position has the events of a claim: it has the member's last entry, or all events
+// of a proof that is complete.
+func (p position) meets(c instance.Claim) bool {
+	reachesTheEntry := p.index > 0 && slices.Compare([]uint64{p.term, p.index}, []uint64{c.Term, c.Index}) >= 0
+	return reachesTheEntry || p.head >= c.Shown && !c.MayHaveMore
+}
+
 type evidence struct {
-	recovery     ledger.Hash // the last one in the member's history, or zero
-	head         uint64      // its last event
-	term, index  uint64      // of the last entry that it has applied
+	recovery ledger.Hash // the last one in the member's history, or zero
+	position
 	continuation []byte
 }
 
@@ -70,27 +82,27 @@ type question struct {
 	member ledger.NodeID
 	from   uint64
 	signed int
-
-	isChallenge bool // the member is to show all that it has
 }
 
-// judgeEvidence verifies an answer, and returns the member's last event. The claim is zero unless the answer has a
+func (q question) isForAll() bool { return q.signed == evidenceEvents }
+
+// judgeEvidence verifies an answer, and returns the member's position. The claim is zero unless the answer has a
 // signed event that this node's log lacks. Events that the clock derives prove nothing, because nobody signs them.
-func (rep *Replica) judgeEvidence(q question, answer []byte) (head uint64, claim instance.Claim, err error) {
+func (rep *Replica) judgeEvidence(q question, answer []byte) (at position, claim instance.Claim, err error) {
 	e, err := decodeEvidence(answer)
 	if err != nil {
-		return 0, claim, err
+		return at, claim, err
 	}
 	members := rep.learner.Present()
 	if members.Members[q.member].Standing != ledger.Active {
-		return 0, claim, fmt.Errorf("%w: it is from no active member", errNoEvidence)
+		return at, claim, fmt.Errorf("%w: it is from no active member", errNoEvidence)
 	}
 	shown, err := rep.replayContinuation(q.from, e.continuation)
 	if err != nil {
-		return 0, claim, err
+		return at, claim, err
 	}
 	if len(shown) == 0 {
-		return e.head, claim, nil
+		return e.position, claim, nil
 	}
 	var lacking []ledger.Event
 	err = rep.viewWholeLog(func(v ledger.View) error {
@@ -101,10 +113,10 @@ func (rep *Replica) judgeEvidence(q question, answer []byte) (head uint64, claim
 		return nil
 	})
 	if err != nil {
-		return 0, claim, err
+		return at, claim, err
 	}
 	if len(lacking) == 0 {
-		return e.head, claim, nil
+		return e.position, claim, nil
 	}
 	claim = instance.Claim{
 		Member: q.member, Instance: members.Members[q.member].Raft,
@@ -112,7 +124,7 @@ func (rep *Replica) judgeEvidence(q question, answer []byte) (head uint64, claim
 		Term: e.term, Index: e.index,
 		MayHaveMore: len(shown) >= q.signed || len(answer) >= evidenceSize,
 	}
-	return e.head, claim, nil
+	return e.position, claim, nil
 }
 
 // replayContinuation tries events on a copy of the ledger, and returns the signed ones.

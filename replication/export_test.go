@@ -1,6 +1,11 @@
 package replication
 
-import "serasi/replication/internal/instance"
+import (
+	"time"
+
+	"serasi/replication/internal/instance"
+	"serasi/replication/ledger"
+)
 
 // A Safeguard is a check that Omit takes out.
 type Safeguard = instance.Safeguards
@@ -24,3 +29,14 @@ const (
 
 // Omit takes safeguards out of a node.
 func Omit(c *Config, s Safeguard) { c.omitted |= s }
+
+// WatchCalls has a node tell of each call that its Raft makes.
+func WatchCalls(c *Config, onCall func(to ledger.NodeID, request, answer any, err error)) {
+	c.onCall = onCall
+}
+
+// BeforeProbe has a node call f at the start of each write by which it times its disk.
+func BeforeProbe(c *Config, f func()) { c.beforeProbe = f }
+
+// HeartbeatTimeout returns the time-out that a configuration gives.
+func HeartbeatTimeout(c Config) time.Duration { return c.timing().Heartbeat }

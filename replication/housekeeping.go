@@ -26,8 +26,6 @@ type housekeeping struct {
 	asked     time.Time // whether there is another group
 	ticked    time.Time
 	standing  standing
-
-	configured uint64 // no entry after this one has added a server
 }
 
 // runHousekeeping does the periodic work until the log ends.
@@ -122,7 +120,7 @@ func dismissed(self ledger.Member, incarnation ledger.RaftID, was bool) (partici
 func (rep *Replica) housekeepAsLeader(ctx context.Context) error {
 	if term := rep.raft.CurrentTerm(); term != rep.housekeeping.term {
 		rep.housekeeping.term, rep.housekeeping.since = term, time.Now()
-		rep.housekeeping.configured = rep.raft.LastIndex()
+		rep.lastAddition.Store(rep.raft.LastIndex())
 		rep.transport.Peers.ResetForTerm()
 	}
 	if err := rep.settle(ctx); err != nil {

@@ -119,10 +119,24 @@ func TestNextChange(t *testing.T) {
 			[]raft.Server{have("AAA", v), have("BBB", n)},
 			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Suspended, false)}, "", "",
 		},
+		"a suspended voter loses its vote": {
+			[]raft.Server{have("AAA", v), have("BBB", v), have("CCC", v)},
+			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Active, true), member("CCC", ledger.Suspended, true)},
+			"", "demote CCC",
+		},
+		"and gets none while it is suspended": {
+			[]raft.Server{have("AAA", v), have("BBB", n)},
+			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Suspended, true)}, "", "",
+		},
+		"a former voter stays while the majority needs it": {
+			[]raft.Server{have("AAA", v), have("BBB", v), have("CCC", v)},
+			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Merged, false), member("CCC", ledger.Active, true)},
+			"CCC", "",
+		},
 		"only invited": {[]raft.Server{have("AAA", v)}, []ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Invited, false)}, "", ""},
 		"two gain a vote": {
 			[]raft.Server{have("AAA", v), have("BBB", n), have("CCC", n)},
-			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Active, true), member("CCC", ledger.Active, true)}, "", "give BBB its vote",
+			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Active, true), member("CCC", ledger.Active, true)}, "", "promote BBB",
 		},
 		"one of the two is away": {
 			[]raft.Server{have("AAA", v), have("BBB", n), have("CCC", n)},
@@ -130,11 +144,11 @@ func TestNextChange(t *testing.T) {
 		},
 		"exchange: gains before": {
 			[]raft.Server{have("AAA", v), have("BBB", n)},
-			[]ledger.Member{member("AAA", ledger.Active, false), member("BBB", ledger.Active, true)}, "", "give BBB its vote",
+			[]ledger.Member{member("AAA", ledger.Active, false), member("BBB", ledger.Active, true)}, "", "promote BBB",
 		},
 		"exchange: loses after": {
 			[]raft.Server{have("AAA", v), have("BBB", v)},
-			[]ledger.Member{member("AAA", ledger.Active, false), member("BBB", ledger.Active, true)}, "", "take the vote of AAA",
+			[]ledger.Member{member("AAA", ledger.Active, false), member("BBB", ledger.Active, true)}, "", "demote AAA",
 		},
 		"exchange: the new one is away": {
 			[]raft.Server{have("AAA", v), have("BBB", n)},
@@ -147,10 +161,11 @@ func TestNextChange(t *testing.T) {
 			for _, m := range row.members {
 				r.Members[m.Code] = m
 			}
-			c := nextChange(raft.Configuration{Servers: row.conf}, r, func(s raft.Server) bool { return string(s.Address) != row.away })
+			follows := func(code ledger.NodeID) bool { return string(code) != row.away }
+			c := lineup{raft.Configuration{Servers: row.conf}, r, follows}.nextChange()
 			got := ""
 			if c != nil {
-				got = c.what
+				got = c.String()
 			}
 			if got != row.want {
 				t.Errorf("next is %q, want %q", got, row.want)

@@ -43,6 +43,7 @@ type learningState struct {
 	upto  uint64     // event up to which members told
 	rows  *fsm.Layer // nil: to begin anew
 	heads map[ledger.Hash]bool
+	voted map[ledger.RaftID]bool
 	group ledger.Hash // a recovery that was heard late, for which it began anew
 	began time.Time
 
@@ -75,7 +76,8 @@ type learner struct {
 type hints struct {
 	roster  *fsm.Roster
 	learned time.Time
-	heads   map[ledger.Hash]bool // all changes that are in them
+	heads   map[ledger.Hash]bool   // all changes that are in them
+	voted   map[ledger.RaftID]bool // the instances that were voters after any of those changes
 }
 
 // covers reports whether nothing changed among the members of now that hints do not know
@@ -126,18 +128,36 @@ func (l *learner) run() {
 // notInRoster reports whether this node does not find itself among the members.
 func (l *learner) notInRoster() bool { return l.Present().Members[l.conf.Self].Raft != l.conf.Raft }
 
-// Present is who is a member, as far as can be proven here: by the ledger, or by
-// what others told of later.
+// Present is who is a member, as far as can be proven here: by the ledger, by what others told of later, and by the
+// voters' clocks for the end of a suspension.
 func (l *learner) Present() *fsm.Roster {
-	now := l.fsm.Roster()
+	proved := l.fsm.Roster()
+	if later := l.validHints(proved); later != nil {
+		proved = later.roster
+	}
+	return proved.At(l.clock.votersTime)
+}
+
+// validHints returns nil unless the hints say more than the local ledger's members.
+func (l *learner) validHints(local *fsm.Roster) *hints {
 	later := l.hints.Load()
 	if later == nil || time.Since(later.learned) >= hintsLast {
-		return now
+		return nil
 	}
-	if later.roster.Event > now.Event && later.covers(now) {
-		return later.roster
+	if later.roster.Event > local.Event && later.covers(local) {
+		return later
 	}
-	return now
+	return nil
+}
+
+// HasVotedSince implements transport.Members.
+func (l *learner) HasVotedSince(code ledger.NodeID, instance ledger.RaftID) bool {
+	later := l.validHints(l.fsm.Roster())
+	if later == nil || !later.voted[instance] {
+		return false
+	}
+	m := l.Present().Members[code]
+	return m.Raft == instance && m.Standing.MayAct()
 }
 
 // Present calls f with who is a member, as far as can be proven here; it may be
@@ -258,7 +278,7 @@ func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 			return nil
 		}
 		if c.heads == nil {
-			c.heads = headsOf(ledger.On(s))
+			c.heads, c.voted = headsOf(ledger.On(s)), map[ledger.RaftID]bool{}
 		}
 		v := ledger.On(s)
 		was, _ := v.Cluster()
@@ -268,7 +288,7 @@ func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 			if err != nil {
 				return err
 			}
-			l.noteHeads(v, before)
+			l.noteChanges(v, before)
 			news = news || some
 			c.odd = c.odd || !some && isUnknownRecovery(v, b)
 			if now, _ := v.Cluster(); i == 0 && now.ID != was.ID && now.ID != c.group && c.upto > c.base {
@@ -279,7 +299,7 @@ func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 		}
 		c.upto = max(c.upto, upto)
 		if news {
-			later = &hints{roster: fsm.RosterOf(s, c.upto), learned: time.Now(), heads: maps.Clone(c.heads)}
+			later = &hints{roster: fsm.RosterOf(s, c.upto), learned: time.Now(), heads: maps.Clone(c.heads), voted: maps.Clone(c.voted)}
 		}
 		return nil
 	})
@@ -292,17 +312,25 @@ func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 	return news, again, err
 }
 
-func (l *learner) noteHeads(v ledger.View, after uint64) {
+// noteChanges notes what the events after a number have changed.
+func (l *learner) noteChanges(v ledger.View, after uint64) {
 	for _, e := range v.Since(after, 1<<30) {
 		l.progress.heads[e.Outcome.Head] = true
+		if e.Act != ledger.Seat {
+			continue
+		}
+		for _, m := range v.Members() {
+			if m.Voter {
+				l.progress.voted[m.Raft] = true
+			}
+		}
 	}
 }
 
 // adoptHints makes what was learnt the hints, unless those say more.
 func (l *learner) adoptHints(later *hints) {
-	had := l.hints.Load()
-	hasNone := had == nil || l.Present() != had.roster
-	replaces := hasNone || later.roster.Event >= had.roster.Event || later.roster.Cluster.ID != had.roster.Cluster.ID
+	had := l.validHints(l.fsm.Roster())
+	replaces := had == nil || later.roster.Event >= had.roster.Event || later.roster.Cluster.ID != had.roster.Cluster.ID
 	if replaces {
 		l.hints.Store(later)
 		l.onNews()
@@ -310,15 +338,14 @@ func (l *learner) adoptHints(later *hints) {
 	l.stopIfSuperseded(later.roster)
 }
 
-// tryOut applies one entry of a lesson to s, and reports whether it was news. A
-// refusal is no fault: what a command rests on outside the members, such as who
-// answers for a case, is in no lesson; and it changes nothing.
+// tryOut applies one entry of a lesson to s, and reports whether it was news. The ledger's own rules decide, without
+// the handoffs, which no lesson has. A refusal is no fault, because a lesson may repeat what is known here.
 func (l *learner) tryOut(s ledger.KV, entry []byte) (news bool, err error) {
 	if !fsm.EntryAboutMembers(entry) {
 		return false, nil
 	}
 	n, err := ledger.DecodeEntry(entry)
-	state := ledger.New(s, l.fsm.VerifySignature)
+	state := ledger.NewMembersOnly(s, l.fsm.VerifySignature)
 	if err != nil || l.endsSuspensionEarly(state.View, n.Stamp) {
 		return false, errFalseLesson
 	}

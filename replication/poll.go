@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"serasi/replication/internal/fsm"
 	"serasi/replication/internal/instance"
 	"serasi/replication/ledger"
 )
@@ -38,12 +39,14 @@ type inquiry struct {
 	isOver    bool
 	isWanted  bool // a candidate has asked for this node's vote
 	answers   map[ledger.NodeID]pollAnswer
-	challenge map[ledger.NodeID]bool // true: the member is to show all its events. False: it was asked to
+	isProving map[ledger.NodeID]bool // the member is sending all its events, which may take longer than a round
 }
 
 type pollAnswer struct {
-	at   time.Time
-	head uint64 // the member's last event; zero if its answer did not verify
+	at       time.Time
+	position // zero if its answer did not verify
+	// provedHead is the head at which the member last answered the question for all its events.
+	provedHead uint64
 }
 
 // poll is the state of the polling. Its methods never wait.
@@ -58,7 +61,7 @@ type poll struct {
 }
 
 func newInquiry() *inquiry {
-	return &inquiry{began: time.Now(), answers: map[ledger.NodeID]pollAnswer{}, challenge: map[ledger.NodeID]bool{}}
+	return &inquiry{began: time.Now(), answers: map[ledger.NodeID]pollAnswer{}, isProving: map[ledger.NodeID]bool{}}
 }
 
 func newPoll(clock func() time.Time, isNeeded bool) *poll {
@@ -103,15 +106,6 @@ func (p *poll) isUnasked(canPoll bool) bool {
 func (p *poll) noteElection() {
 	p.locked(func(q *inquiry) { q.isWanted = true })
 	p.nudge()
-}
-
-// challenge has a member asked for all its events, once for each claim.
-func (p *poll) challenge(code ledger.NodeID) {
-	p.locked(func(q *inquiry) {
-		if _, was := q.challenge[code]; !was {
-			q.challenge[code] = true
-		}
-	})
 }
 
 func (p *poll) headOf(code ledger.NodeID) (head uint64) {
@@ -212,7 +206,8 @@ func (rep *Replica) askMembers(q *inquiry) {
 }
 
 // questions go to the voters in each round. Other members are asked until they answer, and again once the events that
-// they have shown are here while they have more.
+// they have shown are here while they have more. The first question is short, so that its answer comes before an election
+// also on a poor connection. Once an election depends on a claim, its member is asked for all its events until it answers.
 func (rep *Replica) questions(q *inquiry) (all []question) {
 	at, voters, claims := rep.fsm.Flushed(), rep.otherVoters(), rep.standingClaims()
 	codes := slices.Concat(rep.learner.knownPeers(), voters)
@@ -220,14 +215,18 @@ func (rep *Replica) questions(q *inquiry) (all []question) {
 	unapplied := int(min(max(rep.raft.LastIndex(), at.Index)-at.Index, evidenceEvents-1))
 	rep.poll.mu.Lock()
 	defer rep.poll.mu.Unlock()
+	isElectionAtStake := q.isWanted || !rep.poll.blockedSince.IsZero()
 	for _, code := range slices.Compact(codes) {
 		answer, hasAnswered := q.answers[code]
-		hasClaim := slices.ContainsFunc(claims, func(c instance.Claim) bool { return c.Member == code })
+		i := slices.IndexFunc(claims, func(c instance.Claim) bool { return c.Member == code })
+		hasClaim := i >= 0
 		mayHaveNews := !hasAnswered || answer.head > at.Event && !hasClaim
+		mayProveMore := hasClaim && claims[i].MayHaveMore && answer.provedHead != answer.head
 		switch {
-		case q.challenge[code]:
-			q.challenge[code] = false
-			all = append(all, question{member: code, from: at.Event, signed: evidenceEvents, isChallenge: true})
+		case q.isProving[code]:
+		case isElectionAtStake && mayProveMore:
+			q.isProving[code] = true
+			all = append(all, question{member: code, from: at.Event, signed: evidenceEvents})
 		case mayHaveNews || slices.Contains(voters, code):
 			// One event more than this log can hold is proof enough.
 			all = append(all, question{member: code, from: at.Event, signed: unapplied + 1})
@@ -236,72 +235,70 @@ func (rep *Replica) questions(q *inquiry) (all []question) {
 	return all
 }
 
-func (rep *Replica) otherVoters() (codes []ledger.NodeID) {
-	for _, s := range rep.configuration().Servers {
-		if code := ledger.NodeID(s.Address); s.Suffrage == raft.Voter && code != rep.conf.Self {
-			codes = append(codes, code)
-		}
-	}
-	return codes
+func (rep *Replica) otherVoters() []ledger.NodeID {
+	return slices.DeleteFunc(fsm.VotersOf(rep.configuration()), func(code ledger.NodeID) bool { return code == rep.conf.Self })
 }
 
-// askMember notes the answer of one member. One that cannot be verified counts as silence about the ledger.
+// askMember notes the answer of one member. Silence, and an answer that cannot be verified, change no claim.
 func (rep *Replica) askMember(q *inquiry, asked question) {
 	timeout := rep.conf.Timing.RPC
-	if asked.isChallenge {
+	if asked.isForAll() {
 		timeout += Carrying(evidenceSize)
+		defer rep.poll.locked(func(*inquiry) { delete(q.isProving, asked.member) })
 	}
 	ctx, cancel := context.WithTimeout(rep.ctx, timeout)
 	defer cancel()
 	b, err := rep.conf.Forward.Evidence(ctx, string(asked.member), asked.from, asked.signed)
+	if err != nil {
+		rep.log.Debug("a member did not answer the poll", "peer", asked.member, "err", err)
+		return
+	}
 	if rep.ctx.Err() != nil {
 		return
 	}
-	var head uint64
-	var claim instance.Claim
-	hasAnswered := err == nil
-	if hasAnswered {
-		head, claim, err = rep.judgeEvidence(asked, b)
-	}
+	at, claim, err := rep.judgeEvidence(asked, b)
 	if err != nil {
 		rep.log.Debug("a member gave no evidence", "peer", asked.member, "err", err)
 	}
-	rep.noteClaim(q, asked, claim)
-	if hasAnswered {
-		rep.poll.locked(func(*inquiry) { q.answers[asked.member] = pollAnswer{time.Now(), head} })
-	}
+	rep.noteClaim(claim)
+	rep.poll.locked(func(*inquiry) {
+		answer := q.answers[asked.member]
+		answer.at, answer.position = time.Now(), at
+		if asked.isForAll() {
+			answer.provedHead = at.head
+		}
+		q.answers[asked.member] = answer
+	})
 }
 
-// noteClaim stores the claim of an answer, which may be zero. A member that was challenged is believed to have no more
-// than it has shown then.
-func (rep *Replica) noteClaim(q *inquiry, asked question, claim instance.Claim) {
+// noteClaim stores the claim of an answer, which may be zero.
+func (rep *Replica) noteClaim(claim instance.Claim) {
+	if claim.Event == 0 {
+		return
+	}
 	standing := rep.standingClaims()
-	i := slices.IndexFunc(standing, func(c instance.Claim) bool { return c.Member == asked.member })
-	hasClaim, isProof, wasChallenged := i >= 0, claim.Event > 0, false
-	rep.poll.locked(func(*inquiry) {
-		if !hasClaim {
-			delete(q.challenge, asked.member)
-		}
-		_, wasChallenged = q.challenge[asked.member]
-	})
-	if hasClaim && standing[i].Hash == claim.Hash {
-		// After a start the member is asked for few events. That must not undo a longer proof, which it may never repeat.
-		claim.Shown = max(claim.Shown, standing[i].Shown)
+	i := slices.IndexFunc(standing, func(c instance.Claim) bool { return c.Member == claim.Member && c.Hash == claim.Hash })
+	if i >= 0 {
+		// A short answer must not undo a longer proof, which the member may never repeat.
+		had := standing[i]
+		isSamePosition := had.Term == claim.Term && had.Index == claim.Index
+		wasComplete := isSamePosition && !had.MayHaveMore
+		claim.Shown = max(claim.Shown, had.Shown)
+		claim.MayHaveMore = claim.MayHaveMore && !wasComplete
 	}
-	switch {
-	case isProof && (asked.isChallenge || !wasChallenged):
-		rep.storeClaim(claim)
-	case asked.isChallenge && hasClaim:
-		standing[i].MayHaveMore = false
-		rep.storeClaim(standing[i])
-	}
-	if len(standing) == 0 && len(rep.standingClaims()) > 0 { // runPoll may sleep, if the answer has come late
+	rep.storeClaim(claim)
+	if i < 0 && len(rep.standingClaims()) > 0 { // runPoll may sleep, if the answer has come late
 		rep.poll.nudge()
 	}
 }
 
 // mostVotersAnswered reports whether this node and the voters that have answered or called since a time are a majority.
 func (rep *Replica) mostVotersAnswered(q *inquiry, since time.Time) bool {
+	return rep.mostVotersAnsweredFrom(q, since, func(position) bool { return true })
+}
+
+// mostVotersAnsweredFrom counts another voter only if its position in the ledger meets a condition.
+func (rep *Replica) mostVotersAnsweredFrom(q *inquiry, since time.Time, counts func(position) bool) bool {
 	others := rep.otherVoters()
 	voters, heard := len(others), 0
 	if rep.isRaftVoter() {
@@ -310,17 +307,25 @@ func (rep *Replica) mostVotersAnswered(q *inquiry, since time.Time) bool {
 	rep.poll.mu.Lock()
 	defer rep.poll.mu.Unlock()
 	for _, code := range others {
-		if !q.answers[code].at.Before(since) || !rep.transport.Peers.Get(string(code)).LastHeard.Before(since) {
+		answer := q.answers[code]
+		isHeard := !answer.at.Before(since) || !rep.transport.Peers.Get(string(code)).LastHeard.Before(since)
+		if isHeard && counts(answer.position) {
 			heard++
 		}
 	}
 	return 2*heard > voters
 }
 
-// noteBlocked tells a blocked election from an ordinary outage, in which too few voters are on.
-func (rep *Replica) noteBlocked(q *inquiry) (isBlocked bool) {
+// noteBlocked tells a blocked election from an ordinary outage, in which too few voters are on, and from a node that is
+// only behind. An election is blocked only if a majority of the voters answers and lacks the events of a claim.
+// It reports whether a claim stands while most voters answer and none leads this node.
+func (rep *Replica) noteBlocked(q *inquiry) (isLeftOut bool) {
 	lately := time.Now().Add(-2*rep.conf.Timing.Heartbeat - rep.conf.Timing.RPC)
-	isBlocked = len(rep.standingClaims()) > 0 && !rep.followsAnother() && rep.mostVotersAnswered(q, lately)
+	claims := rep.standingClaims()
+	isLeftOut = len(claims) > 0 && !rep.followsAnother() && rep.mostVotersAnswered(q, lately)
+	isBlocked := isLeftOut && slices.ContainsFunc(claims, func(c instance.Claim) bool {
+		return rep.mostVotersAnsweredFrom(q, lately, func(p position) bool { return !p.meets(c) })
+	})
 	rep.poll.mu.Lock()
 	defer rep.poll.mu.Unlock()
 	switch {
@@ -329,7 +334,7 @@ func (rep *Replica) noteBlocked(q *inquiry) (isBlocked bool) {
 	case rep.poll.blockedSince.IsZero():
 		rep.poll.blockedSince = time.Now()
 	}
-	return isBlocked
+	return isLeftOut
 }
 
 func (rep *Replica) greetVoters() {

@@ -123,7 +123,8 @@ func (rep *Replica) Receive(ctx context.Context, from string, proposal []byte) (
 }
 
 // commit runs on the Raft leader. It adds the time to a signed command, checks the sender's rate limit and the signature,
-// and has Raft replicate the entry. Apart from the rate limit, it refuses only what the ledger would refuse too.
+// and has Raft replicate the entry. Apart from the rate limit and a departure that would leave no majority, it refuses
+// only what the ledger would refuse too.
 func (rep *Replica) commit(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
 	stamp, err := rep.stampFor(p)
 	if err != nil {
@@ -141,18 +142,16 @@ func (rep *Replica) commit(ctx context.Context, from string, p ledger.Proposal) 
 		return ledger.Result{}, unknownOutcome(err)
 	}
 
-	if err := rep.appendLock.Acquire(ctx, 1); err != nil {
+	future, err := rep.append(ctx, p.Signed, entry)
+	switch {
+	case errors.Is(err, errStillNeeded):
+		return ledger.Result{Refused: ledger.StillNeeded}, nil
+	case errors.As(err, new(NotLeader)):
+		return ledger.Result{}, err
+	case err != nil:
 		return ledger.Result{}, unknownOutcome(err)
 	}
-	rep.committing.Add(1)
 	defer rep.committing.Add(-1)
-	// A leader that is handing over its leadership takes no new entries, so that its successor can catch up with its log.
-	if rep.isHandingOver() {
-		rep.appendLock.Release(1)
-		return ledger.Result{}, NotLeader{}
-	}
-	future := rep.raft.Apply(entry, enqueueTimeout)
-	rep.appendLock.Release(1)
 
 	result, err := rep.awaitResult(ctx, future)
 	if err != nil {
@@ -163,6 +162,31 @@ func (rep *Replica) commit(ctx context.Context, from string, p ledger.Proposal) 
 		return ledger.Result{}, unknownOutcome(err)
 	}
 	return result, nil
+}
+
+// append gives the log entry of a command to Raft, and counts it in rep.committing unless there is an error.
+func (rep *Replica) append(ctx context.Context, command ledger.Signed, entry []byte) (raft.ApplyFuture, error) {
+	shares := int64(1)
+	departure, isDeparture := departureIn(command)
+	if isDeparture {
+		shares = allShares
+	}
+	if err := rep.appendLock.Acquire(ctx, shares); err != nil {
+		return nil, err
+	}
+	defer rep.appendLock.Release(shares)
+	if isDeparture {
+		if err := rep.prepareDeparture(ctx, departure, entry); err != nil {
+			return nil, err
+		}
+	}
+	rep.committing.Add(1)
+	// A leader that is handing over its leadership takes no new entries, so that its successor can catch up with its log.
+	if rep.isHandingOver() {
+		rep.committing.Add(-1)
+		return nil, NotLeader{}
+	}
+	return rep.raft.Apply(entry, enqueueTimeout), nil
 }
 
 // awaitResult waits until Raft has committed an entry and this node has applied it. Every error wraps ErrUnknown, because

@@ -27,10 +27,6 @@ type reachability struct {
 	closed map[ledger.NodeID]time.Time
 }
 
-// standInAfter is how many election time-outs a voter that nobody can dial waits for another
-// to lead. Then it stands after all, for it may be the only one with the whole log.
-const standInAfter = 6
-
 func (s *reachability) noteAnswer(asked *leadership, err error) {
 	switch {
 	case err == nil:
@@ -86,46 +82,29 @@ func (rep *Replica) astray(k transport.Contact) time.Duration {
 	return min(time.Since(*since), max(time.Since(k.LastFollowed), time.Since(k.LastProgress)))
 }
 
-// watchReachability keeps ways until the log ends. A node that nobody can dial does not
-// stand for election, and a leader that becomes one lets its lease run out as soon as a
-// voter that can be dialled has the log. Each time that nobody takes over, it stays twice as long.
-func (rep *Replica) watchReachability() {
-	s, ledAt, stay := &rep.reachability, time.Now(), time.Duration(0)
-	for {
-		open, since := rep.noteClosed(), s.leadsSince.Load()
-		closed := s.closedFor(rep.conf.Self) > 0 && len(open) > 0
-		switch now := time.Now(); {
-		case rep.role() == Leader:
-			if ledAt = now; since == nil {
-				since = &now
-				s.leadsSince.Store(since)
-			}
-			rep.noteFollowers()
-			if !closed {
-				rep.tracker.SetUndialable(false)
-			} else if now.Sub(*since) >= stay && !rep.tracker.Reported().Undialable && rep.anyCaughtUp(open) {
-				rep.log.Warn("nobody can dial this node: it leaves the lead to another")
-				rep.tracker.SetUndialable(true)
-				stay = min(max(2*stay, rep.conf.Timing.Election), rep.conf.Timing.AwayAfter)
-			}
-		case rep.leader() != "":
-			s.leadsSince.Store(nil)
-			ledAt, stay = now, 0
-			rep.tracker.SetUndialable(closed)
-		default:
-			s.leadsSince.Store(nil)
-			rep.tracker.SetUndialable(closed && now.Sub(ledAt) < standInAfter*rep.conf.Timing.Election)
-		}
-		pause := rep.conf.Timing.Housekeeping
-		if closed || rep.leader() == "" { // the lead may have to move
-			pause = min(pause, time.Second)
-		}
-		select {
-		case <-rep.ctx.Done():
-			return
-		case <-time.After(pause):
-		}
+// noteLeading notes since when this node leads, and who follows it.
+func (rep *Replica) noteLeading() {
+	if rep.role() != Leader {
+		rep.reachability.leadsSince.Store(nil)
+		return
 	}
+	rep.reachability.leadsSince.CompareAndSwap(nil, new(time.Now()))
+	rep.noteFollowers()
+}
+
+// reviewReachability reports the fact Undialable. A leader that nobody can dial any more keeps the lead until a voter
+// that can be dialled has the log.
+func (rep *Replica) reviewReachability() {
+	open := rep.noteClosed()
+	isUndialable := rep.reachability.closedFor(rep.conf.Self) > 0 && len(open) > 0
+	isNewAtLeader := isUndialable && rep.role() == Leader && !rep.tracker.Reported().Undialable
+	if isNewAtLeader && !rep.anyCaughtUp(open) {
+		return
+	}
+	if isNewAtLeader {
+		rep.log.Warn("nobody can dial this node: it leaves the lead to another")
+	}
+	rep.tracker.SetUndialable(isUndialable)
 }
 
 func (rep *Replica) anyCaughtUp(codes []ledger.NodeID) bool {

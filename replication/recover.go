@@ -24,6 +24,9 @@ type Remains struct {
 	Time  ledger.Time
 	Tail  uint64 // events at the end of which this node never heard that they were decided
 
+	// Voters are those of Raft's latest configuration here, in order. It may still list a voter that the ledger has barred.
+	Voters []ledger.NodeID
+
 	// Abstains says that this node gives no vote as it is, so that it is part of no majority.
 	Abstains bool
 
@@ -178,6 +181,15 @@ func (rep *Replica) applyTail(flushed fsm.Mark, end raft.Log) (last raft.Log, er
 	return end, nil
 }
 
+// votersAt returns Raft's voters at an index of a stopped node's log. If Raft's files are damaged, only the ledger's are known.
+func (rep *Replica) votersAt(index uint64) ([]ledger.NodeID, error) {
+	if rep.dir.damage != nil {
+		return rep.fsm.Roster().Voters(), nil
+	}
+	conf, err := rep.store.ConfigurationAt(index)
+	return fsm.VotersOf(conf), err
+}
+
 func (rep *Replica) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
 	flushed := rep.fsm.Flushed()
 	last, err := rep.applyTail(flushed, end)
@@ -188,6 +200,9 @@ func (rep *Replica) beginGroup(end raft.Log, look func(Remains, ledger.View) (*l
 	facts := rep.tracker.Facts()
 	facts.Damaged = rep.dir.damage != nil // it is not stored, because looking must change nothing
 	at.Abstains = participation.Decide(facts).Abstention != ""
+	if at.Voters, err = rep.votersAt(last.Index); err != nil {
+		return err
+	}
 	var signed *ledger.Signed
 	err = rep.fsm.ViewApplied(func(v ledger.View) (err error) {
 		at.Event, at.Head, at.Time = v.Head()

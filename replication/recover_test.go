@@ -104,7 +104,7 @@ func testMajorityIsLostAndRecovered(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "too few officers") {
 		t.Fatalf("recovered without officers: %v", err)
 	}
-	if at := g.remains(first); at != had {
+	if at := g.remains(first); !reflect.DeepEqual(at, had) {
 		t.Fatalf("a refusal changed %+v to %+v", had, at)
 	}
 	g.recover(first)
@@ -279,8 +279,8 @@ func testNothingIsRecoveredFromHalf(t *testing.T) {
 	}
 }
 
-// EEE misses that CCC has a new instance, and so refuses the only candidate that has the whole log.
-func TestIntactVotersThatElectNobodyAreRecovered(t *testing.T) {
+// EEE misses that CCC has a new instance, which is then the only candidate that has the whole log.
+func TestAVoterElectsAnInstanceThatItHasNotHeardOf(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		tr := newTrial(t, 5, nil)
 		tr.switchOff("EEE")
@@ -291,13 +291,8 @@ func TestIntactVotersThatElectNobodyAreRecovered(t *testing.T) {
 		tr.switchOff("BBB")
 		tr.commit("CCC")
 		tr.switchOff(tr.codes...)
-		tr.lose("AAA", "raft")
-		tr.lose("DDD", "raft")
-		tr.switchOn(tr.codes...)
-		tr.tryAll()
-		if !tr.hasMajority() || tr.nodes["CCC"].LeaderID() != "" {
-			t.Fatalf("this test shows nothing:\n%s", tr.report())
-		}
+		tr.switchOn("BBB", "CCC", "EEE")
+		tr.commit("EEE")
 		if !tr.finish() || len(tr.violations()) > 0 {
 			t.Errorf("%v\n%s", tr.violations(), tr.report())
 		}

@@ -49,6 +49,8 @@ type Replica struct {
 	// stalled says that this node gave up the Raft leadership because it could commit nothing, and that no leader has committed since.
 	stalled     atomic.Bool
 	barrierTerm atomic.Uint64 // barrierTerm is the last term in which this node, as leader, passed a Raft barrier.
+	// lastAddition is an index of this leader's log after which no entry has added a server to Raft's configuration.
+	lastAddition atomic.Uint64
 
 	// appendLock keeps commands out of Raft's log while the leader changes the Raft configuration, because followers check
 	// that change against the state just before it. A command acquires a weight of 1, and a configuration change the whole
@@ -128,7 +130,8 @@ func (rep *Replica) startWorkers() {
 	if len(rep.learner.introduced) > 0 && rep.learner.notInRoster() {
 		rep.Learn()
 	}
-	rep.wg.Go(rep.watchReachability)
+	rep.wg.Go(rep.watchPreferences)
+	rep.wg.Go(rep.watchDisk)
 	rep.wg.Go(rep.watchLeader)
 	if rep.conf.Timing.hasShortLease() {
 		rep.wg.Go(rep.watchSilence)

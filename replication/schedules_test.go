@@ -15,7 +15,7 @@ import (
 )
 
 var (
-	schedules     = flag.Uint64("schedules", 0, "how many schedules TestRepairsOverlapWithFaults draws, if not the usual number")
+	schedules     = flag.Uint64("schedules", 0, "how many schedules each test draws, if not the usual number")
 	firstSchedule = flag.Uint64("first-schedule", 1, "the seed of the first")
 )
 
@@ -130,7 +130,7 @@ func (s *schedule) any() ledger.NodeID { return s.codes[s.random.IntN(len(s.code
 
 func (s *schedule) log(code ledger.NodeID, what string) {
 	s.t.Helper()
-	s.t.Logf("%s %s %s", time.Now().UTC().Format("15:04:05.000"), code, what)
+	s.mesh.callLog.step("%s %s", code, what)
 }
 
 // work sends commands for some time-outs.

@@ -70,7 +70,7 @@ type Status struct {
 	// Repaired is when this node last found its files damaged and rebuilt them.
 	Repaired time.Time
 
-	Skewed bool // this clock is off: the node neither leads nor stands
+	Skewed bool // this clock is off: the node leads only if no other does
 	// Unanswered says that the last command for the present leader got no answer.
 	Unanswered bool
 
@@ -89,7 +89,12 @@ type Status struct {
 	CommitLatency Spread        // from proposal to answer, at the leader
 	Pending       int           // rows applied and not yet on disk
 	Hanging       time.Duration // how long the disk has not answered; zero if nothing waits for it
+
+	raftVoters []ledger.NodeID
 }
+
+// RaftVoters returns the voters of Raft's latest configuration in order. A majority of these commits, whatever the ledger says.
+func (s Status) RaftVoters() []ledger.NodeID { return slices.Clone(s.raftVoters) }
 
 // Peer is what this node knows of another at first hand.
 type Peer struct {
@@ -159,7 +164,9 @@ func (rep *Replica) Status() Status {
 	} else if !heard.IsZero() {
 		s.LastContact = time.Since(heard)
 	}
-	for _, srv := range rep.configuration().Servers {
+	conf := rep.configuration()
+	s.raftVoters = fsm.VotersOf(conf)
+	for _, srv := range conf.Servers {
 		if string(srv.Address) == string(rep.conf.Self) {
 			s.RaftVoter = srv.ID == fsm.ServerID(rep.conf.Raft) && srv.Suffrage == raft.Voter
 			continue

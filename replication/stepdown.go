@@ -8,40 +8,38 @@ import (
 	"serasi/replication/internal/fsm"
 )
 
-// A node may be elected and still decide nothing: the others refuse an entry of the future
-// that it holds, or no clock bears its own out. It then stands back, so that another can
-// lead. It never does so for good, because no other may be able to.
+// A node may be elected and still decide nothing: the others refuse an entry of the future that it holds, or no other
+// clock confirms its own. It then reports the fact Stalled, so that another can lead. preference.go has the rule by
+// which it leads again if no other does.
 
 // standing is what a node remembers of that. Only the goroutine of housekeeping uses it.
 type standing struct {
-	until  time.Time // it stands back until then
 	future bool      // the log holds an entry of the future
 	commit uint64    // the commit index at the last look
 	moved  time.Time // when the leader last had nothing to commit, or came nearer to it
 	backed time.Time // when another clock last bore the leader's out
 }
 
-// In election time-outs: how long a leader may commit nothing, how long its clock may stand
-// alone, and how long the others have to elect another.
+// In election time-outs: how long a leader may commit nothing, and how long its clock may stand alone.
 const (
 	commitWithin   = 10
 	secondedWithin = 4
-	standBackFor   = 6
 )
 
-// reviewProgress decides whether this node stands back now. The only voter never does.
+// reviewProgress reports the fact Stalled. The only voter never stalls.
 func (rep *Replica) reviewProgress() {
 	s, now, election := &rep.housekeeping.standing, time.Now(), rep.conf.Timing.Election
-	conf := rep.configuration()
+	conf, leads := rep.configuration(), rep.leads()
 	if commit := rep.raft.CommitIndex(); commit != s.commit {
 		s.commit, s.moved = commit, now
-		rep.stalled.Store(false)
+		if leads || rep.followsAnother() { // a last commit of the leadership that this node has given up does not count
+			rep.stalled.Store(false)
+		}
 	}
 	if fsm.HasOneVoter(conf) {
 		rep.tracker.SetStalled(false)
 		return
 	}
-	leads := rep.leads()
 	if !leads || rep.raft.LastIndex() <= s.commit {
 		s.moved = now
 	}
@@ -60,12 +58,12 @@ func (rep *Replica) reviewProgress() {
 	s.future = future
 	if why != "" {
 		rep.log.Warn("another node has to lead", "why", why)
-		s.until = now.Add(standBackFor * election)
-		if leads {
-			rep.stalled.Store(true)
-		}
 	}
-	rep.tracker.SetStalled(now.Before(s.until))
+	if why != "" && leads {
+		rep.stalled.Store(true)
+		rep.tracker.SetStandsIn(false)
+	}
+	rep.tracker.SetStalled(future || rep.stalled.Load())
 }
 
 // holdsFutureEntry reports whether an entry that is not known to be committed is stamped

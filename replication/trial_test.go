@@ -180,11 +180,13 @@ func (tr *trial) cutPower(code ledger.NodeID) {
 	tr.mesh.set(string(code), wasCut)
 }
 
-func (tr *trial) copyOf(dir string) string {
-	tr.t.Helper()
+func (tr *trial) copyOf(dir string) string { return copyOfDisk(tr.t, dir) }
+
+func copyOfDisk(t testing.TB, dir string) string {
+	t.Helper()
 	synctest.Wait() // then nobody is in the middle of a write
-	to := tr.t.TempDir()
-	tr.require(fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+	to := t.TempDir()
+	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -192,7 +194,10 @@ func (tr *trial) copyOf(dir string) string {
 			return os.MkdirAll(filepath.Join(to, name), 0o700)
 		}
 		return copySparse(filepath.Join(dir, name), filepath.Join(to, name))
-	}))
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	return to
 }
 
@@ -389,54 +394,6 @@ func (tr *trial) tryAll() {
 	tr.clients.Wait()
 }
 
-// longestIntact returns the node with the longest log among those that have forgotten nothing, or nil.
-func (tr *trial) longestIntact() (longest *node) {
-	var end [2]uint64
-	for _, n := range tr.running() {
-		term, index := n.End()
-		if tr.machines[n.conf.Self].intact && slices.Compare([]uint64{term, index}, end[:]) > 0 {
-			longest, end = n, [2]uint64{term, index}
-		}
-	}
-	return longest
-}
-
-// hasMajority reports whether most voters of the longest log have forgotten nothing. All nodes must run.
-func (tr *trial) hasMajority() bool {
-	longest := tr.longestIntact()
-	if longest == nil {
-		return false
-	}
-	voters, intact := votersAt(longest), 0
-	for code, id := range voters {
-		if tr.machines[code].intact && tr.nodes[code].conf.Raft == id {
-			intact++
-		}
-	}
-	return 2*intact > len(voters)
-}
-
-// recoverIfLeaderless does what serasi restore says when most voters answer and elect nobody.
-func (tr *trial) recoverIfLeaderless() {
-	tr.t.Helper()
-	tr.tryAll()
-	if tr.canElect() {
-		return
-	}
-	survivor := tr.longestIntact().conf.Self
-	tr.t.Logf("the intact voters elect nobody, so the officers recover from %s", survivor)
-	tr.switchOff(tr.codes...)
-	tr.require(replication.Recover(tr.nodes[survivor].conf, func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
-		return tr.recovery(survivor, at, v), nil
-	}))
-	for _, code := range tr.codes {
-		if code != survivor {
-			tr.rejoin(code)
-		}
-	}
-	tr.switchOn(tr.codes...)
-}
-
 // canElect reports whether some node could win an election among the voters that have forgotten nothing.
 func (tr *trial) canElect() bool {
 	return slices.ContainsFunc(tr.running(), func(candidate *node) bool {
@@ -450,14 +407,13 @@ func (tr *trial) canElect() bool {
 	})
 }
 
-// wouldVote follows Raft, which also refuses a candidate that its own configuration does not have as a voter.
+// wouldVote follows the Raft paper, in which only the candidate's log counts.
 func (tr *trial) wouldVote(voter, candidate *node) bool {
 	end := func(n *node) []uint64 {
 		term, index := n.End()
 		return []uint64{term, index}
 	}
-	knowsIt := votersAt(voter)[candidate.conf.Self] == candidate.conf.Raft
-	return tr.machines[voter.conf.Self].intact && knowsIt && slices.Compare(end(candidate), end(voter)) >= 0
+	return tr.machines[voter.conf.Self].intact && slices.Compare(end(candidate), end(voter)) >= 0
 }
 
 func votersAt(n *node) map[ledger.NodeID]ledger.RaftID {
@@ -477,11 +433,7 @@ func (tr *trial) finish() (hadMajority bool) {
 		tr.mesh.set(string(code), false)
 	}
 	tr.switchOn(tr.codes...)
-	switch {
-	case tr.canElect():
-	case tr.hasMajority():
-		tr.recoverIfLeaderless()
-	default:
+	if !tr.canElect() {
 		tr.tryAll()
 		return false
 	}

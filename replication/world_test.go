@@ -35,9 +35,15 @@ type federation struct {
 	genesis  ledger.Signed
 }
 
+var keys sync.Map // by seed, because deriving a key costs as much as a signature
+
 func key(seed string) ed25519.PrivateKey {
+	if known, isKnown := keys.Load(seed); isKnown {
+		return known.(ed25519.PrivateKey)
+	}
 	sum := sha256.Sum256([]byte(seed))
-	return ed25519.NewKeyFromSeed(sum[:])
+	known, _ := keys.LoadOrStore(seed, ed25519.NewKeyFromSeed(sum[:]))
+	return known.(ed25519.PrivateKey)
 }
 
 func raftID(code ledger.NodeID, incarnation byte) ledger.RaftID {
@@ -99,6 +105,12 @@ func (f *federation) sign(t testing.TB, actor ledger.NodeID, c ledger.Command) l
 	return s
 }
 
+// signAs completes a command as a node does.
+func (f *federation) signAs(actor ledger.NodeID, c ledger.Command) (ledger.Signed, error) {
+	c.Version, c.Federation, c.Actor, c.ID = ledger.MinVersion(c.Act, c.Subject.Kind), f.id, actor, randomID()
+	return ledger.Sign(key("sign"+string(actor)), c)
+}
+
 // approvals are the signatures of two officers on a motion.
 func (f *federation) approvals(m ledger.Motion) (all []ledger.Approval) {
 	for _, o := range f.officers[:2] {
@@ -127,21 +139,33 @@ func (f *federation) offer(t testing.TB, from, to ledger.NodeID, size int) ledge
 // mesh is the network between the nodes of one test.
 type mesh struct {
 	network *memnet.Network // nil in a benchmark, which uses TCP
+	callLog *callLog
+	admits  func(from, to string) bool // if set, it decides who may connect
 
-	mu     sync.Mutex // guards what follows
-	addrs  map[string]string
-	logs   map[string]*replication.Replica
-	cut    map[string]bool                                 // cut off from all others
-	still  map[string]bool                                 // takes calls and never answers
-	noDial map[[2]string]bool                              // the first cannot dial the second for Raft
-	lies   map[string]func(from uint64) []byte             // what a member teaches instead of the truth
-	shows  map[string]func(from uint64, signed int) []byte // what a member shows instead of its evidence
-	wrote  map[[2]string]int                               // writes from one to another, as the caller of the connection
+	mu      sync.Mutex // guards what follows
+	addrs   map[string]string
+	logs    map[string]forwardee
+	cut     map[string]bool                                 // cut off from all others
+	blocked map[[2]string]bool                              // the first cannot reach the second
+	still   map[string]bool                                 // takes calls and never answers
+	noDial  map[[2]string]bool                              // the first cannot dial the second for Raft
+	lies    map[string]func(from uint64) []byte             // what a member teaches instead of the truth
+	shows   map[string]func(from uint64, signed int) []byte // what a member shows instead of its evidence
+	wrote   map[[2]string]int                               // writes from one to another, as the caller of the connection
+}
+
+// A forwardee is the far end of a Forwarder.
+type forwardee interface {
+	Receive(ctx context.Context, from string, proposal []byte) ([]byte, error)
+	ReadIndex(context.Context) (replication.ReadPoint, error)
+	Events(from uint64) ([]byte, error)
+	Evidence(from uint64, signed int) ([]byte, error)
 }
 
 func newMesh(t testing.TB) *mesh {
 	return &mesh{
-		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]*replication.Replica{}, cut: map[string]bool{},
+		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]forwardee{}, cut: map[string]bool{},
+		callLog: newCallLog(t), blocked: map[[2]string]bool{},
 		still: map[string]bool{}, noDial: map[[2]string]bool{},
 		lies: map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
 		shows: map[string]func(uint64, int) []byte{},
@@ -156,13 +180,29 @@ func (m *mesh) host(code string) (link.Network, string) {
 	return m.network.Host(code), ":0"
 }
 
-func (m *mesh) find(from, to string) (addr string, log *replication.Replica) {
+func (m *mesh) find(from, to string) (addr string, log forwardee) {
 	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.cut[from] || m.cut[to] {
+	isCut := m.cut[from] || m.cut[to] || m.blocked[[2]string{from, to}]
+	addr, log = m.addrs[to], m.logs[to]
+	m.mu.Unlock()
+	if isCut || m.admits != nil && !m.admits(from, to) {
 		return "", nil
 	}
-	return m.addrs[to], m.logs[to]
+	return addr, log
+}
+
+// serve passes the forwarded calls for a member to its node, which is nil while it is off.
+func (m *mesh) serve(code ledger.NodeID, log forwardee) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.logs[string(code)] = log
+}
+
+// block ends and refuses the connections that one node makes to another. The other direction stays open.
+func (m *mesh) block(from, to ledger.NodeID, isBlocked bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.blocked[[2]string{string(from), string(to)}] = isBlocked && from != to
 }
 
 // freeze has a node stand still: calls to it hang, and nobody hears from it.
@@ -279,7 +319,7 @@ func (l identifying) Accept() (net.Conn, error) {
 
 // The port is a Forwarder that calls the other logs directly.
 
-func (p *port) reach(to string) (*replication.Replica, error) {
+func (p *port) reach(to string) (forwardee, error) {
 	if p.network != nil {
 		virtual.Sleep(memnet.Delay)
 	}
@@ -301,7 +341,9 @@ func (p *port) Propose(ctx context.Context, leader string, proposal []byte) ([]b
 	if err != nil {
 		return nil, err
 	}
-	return l.Receive(ctx, p.code, proposal)
+	result, err := l.Receive(ctx, p.code, proposal)
+	p.callLog.note("%s > %s proposal: %v", p.code, leader, err)
+	return result, err
 }
 
 func (p *port) ReadIndex(ctx context.Context, leader string) (replication.ReadPoint, error) {
@@ -323,7 +365,9 @@ func (p *port) Events(_ context.Context, peer string, from uint64) ([]byte, erro
 	if lie != nil {
 		return lie(from), nil
 	}
-	return l.Events(from)
+	lesson, err := l.Events(from)
+	p.callLog.note("%s > %s members after event %d: %d bytes, %v", p.code, peer, from, len(lesson), err)
+	return lesson, err
 }
 
 func (p *port) Evidence(ctx context.Context, peer string, from uint64, signed int) ([]byte, error) {
@@ -341,7 +385,9 @@ func (p *port) Evidence(ctx context.Context, peer string, from uint64, signed in
 	if lie != nil {
 		return lie(from, signed), nil
 	}
-	return l.Evidence(from, signed)
+	evidence, err := l.Evidence(from, signed)
+	p.callLog.note("%s > %s poll for %d events after %d: %d bytes, %v", p.code, peer, signed, from, len(evidence), err)
+	return evidence, err
 }
 
 // node is one member in a test.
@@ -396,10 +442,7 @@ func (g *group) config(code ledger.NodeID) replication.Config {
 	n := &node{fatal: make(chan error, 1)}
 	n.conf = replication.Config{
 		Dir: g.t.TempDir(), Self: code, Federation: g.fed.id, Raft: raftID(code, 1), Profile: replication.WAN,
-		Sign: func(c ledger.Command) (ledger.Signed, error) {
-			c.Version, c.Federation, c.Actor, c.ID = 1, g.fed.id, code, randomID()
-			return ledger.Sign(key("sign"+string(code)), c)
-		},
+		Sign:  func(c ledger.Command) (ledger.Signed, error) { return g.fed.signAs(code, c) },
 		Fatal: func(err error) { n.fatal <- err },
 	}
 	if wait.Virtual() {
@@ -429,15 +472,15 @@ func (g *group) tryOpen(code ledger.NodeID) error {
 		c.Network = own
 		g.t.Cleanup(func() { _ = p.ln.Close() })
 	}
+	timeout := replication.HeartbeatTimeout(c)
+	replication.WatchCalls(&c, g.mesh.callLog.hook(code, timeout, func() bool { return true }))
 	l, err := replication.Open(c)
 	if err != nil {
 		return errors.Join(err, ignoreClosed(p.ln.Close()))
 	}
 	n := g.nodes[code]
 	n.Replica, n.conf = l, c
-	g.mesh.mu.Lock()
-	g.mesh.logs[string(code)] = l
-	g.mesh.mu.Unlock()
+	g.mesh.serve(code, l)
 	g.t.Cleanup(func() { _ = l.Close() }) // once is enough; a test that cares closes by itself
 	return nil
 }
@@ -451,9 +494,7 @@ func ignoreClosed(err error) error {
 
 func (g *group) close(code ledger.NodeID) {
 	g.t.Helper()
-	g.mesh.mu.Lock()
-	delete(g.mesh.logs, string(code))
-	g.mesh.mu.Unlock()
+	g.mesh.serve(code, nil)
 	if err := g.nodes[code].Close(); err != nil {
 		g.t.Fatalf("close %s: %v", code, err)
 	}

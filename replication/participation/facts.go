@@ -27,6 +27,13 @@ type Facts struct {
 	ClockSkewed bool
 	Stalled     bool
 	Undialable  bool
+	SlowDisk    bool
+	StandsIn    bool
+}
+
+// PrefersToFollow reports whether another voter would be a better leader, although this one could lead safely.
+func (f Facts) PrefersToFollow() bool {
+	return f.ClockSkewed || f.Stalled || f.Undialable || f.SlowDisk
 }
 
 // A Reason says why a node lacks some permission. It is empty if the node has all.
@@ -52,6 +59,7 @@ const (
 	ClockSkewed  Reason = "clock skewed"
 	Stalled      Reason = "stalled"
 	Undialable   Reason = "undialable"
+	SlowDisk     Reason = "slow disk"
 )
 
 // isAbstention reports whether r puts the node's memory of its votes and entries in doubt.

@@ -39,7 +39,8 @@ func Decide(f Facts) Decision {
 		{f.Excluded, Excluded, Nothing},
 
 		// The ledger has a version that this program cannot apply. Raft's log is intact, so its vote still counts.
-		{f.NeedsUpgrade, NeedsUpgrade, Everything &^ Propose},
+		// As the leader it would let no deadline pass, and would answer reads from an old state.
+		{f.NeedsUpgrade, NeedsUpgrade, Everything &^ (Lead | Propose)},
 
 		// Raft's goroutines run before the node knows the facts below.
 		{f.Starting, Starting, Nothing},
@@ -68,14 +69,20 @@ func Decide(f Facts) Decision {
 		// A member has shown such an event. The node votes only for a candidate that has it, which the transport checks.
 		{f.Outdated, Outdated, Everything &^ Lead},
 
-		// The leader stamps each entry with its time, and this clock is over a minute off the voters' median.
-		{f.ClockSkewed, ClockSkewed, Everything &^ Lead},
+		// The last four rows are preferences. Raft elects only a voter with the longest log, so each could keep a
+		// majority without a leader. They do not apply to a node that stands in, because it has long seen no leader.
 
-		// As the leader it could commit nothing, or it holds an entry dated in the future. Others get time to take over.
-		{f.Stalled, Stalled, Everything &^ Lead},
+		// The leader stamps each entry with its time, and this clock is over a minute off the voters' median.
+		{f.ClockSkewed && !f.StandsIn, ClockSkewed, Everything &^ Lead},
+
+		// As the leader it could commit nothing, or it holds an entry dated in the future.
+		{f.Stalled && !f.StandsIn, Stalled, Everything &^ Lead},
 
 		// Followers cannot dial this node to forward their commands, and a voter that they can dial could lead.
-		{f.Undialable, Undialable, Everything &^ Lead},
+		{f.Undialable && !f.StandsIn, Undialable, Everything &^ Lead},
+
+		// Every commit waits for the leader's disk. This one has stayed slow, and another voter's is quick.
+		{f.SlowDisk && !f.StandsIn, SlowDisk, Everything &^ Lead},
 	})
 }
 

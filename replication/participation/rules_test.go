@@ -1,6 +1,7 @@
 package participation
 
 import (
+	"math/bits"
 	"reflect"
 	"testing"
 )
@@ -8,13 +9,9 @@ import (
 func everyCombination(yield func(Facts) bool) {
 	var f Facts
 	fields := reflect.ValueOf(&f).Elem()
-	for bits := range 1 << fields.NumField() {
-		for i := range fields.NumField() {
-			fields.Field(i).SetBool(bits>>i&1 == 1)
-		}
-		if !yield(f) {
-			return
-		}
+	for n := uint(1); yield(f) && n < 1<<fields.NumField(); n++ {
+		next := fields.Field(bits.TrailingZeros(n)) // a Gray code reaches each combination by changing one fact
+		next.SetBool(!next.Bool())
 	}
 }
 
@@ -26,7 +23,7 @@ func TestANodeThatMayHaveForgottenNeverVotes(t *testing.T) {
 		switch {
 		case mayHaveForgotten && d.May(Vote):
 			t.Fatalf("it votes with %+v", f)
-		case (f.Unasked || f.Outdated) && d.May(Lead):
+		case (f.Unasked || f.Outdated || f.NeedsUpgrade) && d.May(Lead):
 			t.Fatalf("it leads with %+v", f)
 		case hasForgotten && d.May(Acknowledge):
 			t.Fatalf("it counts towards a commit with %+v", f)
@@ -83,16 +80,32 @@ func permissionsOf07(f Facts) (p Permissions, isShutDown bool) {
 // Nodes of both releases share one Raft group. The checks of 0.7 allow more only where Raft takes no calls anyway.
 func TestTheRulesAgreeWithRelease07(t *testing.T) {
 	for f := range everyCombination {
-		if f.Unasked || f.Outdated { // that release polls no members
+		if f.Unasked || f.Outdated || f.SlowDisk || f.StandsIn { // that release lacks these facts
 			continue
 		}
 		want, isShutDown := permissionsOf07(f)
+		if f.NeedsUpgrade { // that release lets such a node lead
+			want &^= Lead
+		}
 		if isShutDown || f.Starting {
 			want = Nothing
 		}
 		_, told := abstentionsOf07(f)
 		if got := Decide(f); got.Permissions != want || got.Abstention != told {
 			t.Fatalf("%+v gives %06b and %q, want %06b and %q", f, got.Permissions, got.Abstention, want, told)
+		}
+	}
+}
+
+func TestStandingInOverridesThePreferencesAndNothingElse(t *testing.T) {
+	for f := range everyCombination {
+		if !f.StandsIn {
+			continue
+		}
+		plain := f
+		plain.StandsIn, plain.ClockSkewed, plain.Stalled, plain.Undialable, plain.SlowDisk = false, false, false, false, false
+		if got, want := Decide(f), Decide(plain); got != want {
+			t.Fatalf("%+v gives %+v, want %+v", f, got, want)
 		}
 	}
 }

@@ -44,6 +44,17 @@ func DecodeConfiguration(b []byte) (c raft.Configuration, err error) {
 	return c, nil
 }
 
+// VotersOf returns the codes of a configuration's voters, in order.
+func VotersOf(c raft.Configuration) (codes []ledger.NodeID) {
+	for _, s := range c.Servers {
+		if s.Suffrage == raft.Voter {
+			codes = append(codes, ledger.NodeID(s.Address))
+		}
+	}
+	slices.Sort(codes)
+	return codes
+}
+
 // HasOneVoter reports whether a configuration has one voter only.
 func HasOneVoter(c raft.Configuration) bool {
 	voters := 0

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/hashicorp/raft"
+
 	"serasi/replication/ledger"
 )
 
@@ -22,6 +24,14 @@ type Roster struct {
 	Members map[ledger.NodeID]ledger.Member
 	Cluster ledger.Cluster // the group a recovery began; zero for the founders'
 
+	hasSuspended bool
+	resumed      atomic.Pointer[resumedRoster] // caches the result of At
+}
+
+// A resumedRoster is a roster in which the first suspensions have ended.
+type resumedRoster struct {
+	*Roster
+	ended int
 }
 
 var rosters atomic.Uint64
@@ -40,6 +50,7 @@ func (r *Roster) next(hot map[string][]byte, event uint64) *Roster {
 	n.Cluster, _ = v.Cluster()
 	for _, m := range v.Members() {
 		n.Members[m.Code] = m
+		n.hasSuspended = n.hasSuspended || m.Standing == ledger.Suspended
 	}
 	return n
 }
@@ -63,6 +74,40 @@ func (r *Roster) Scan(prefix, from []byte, f func(k, v []byte) bool) {
 func (r *Roster) IsBarred(code ledger.NodeID) bool {
 	m, known := r.Members[code]
 	return known && (m.Standing.Out() || m.Standing == ledger.Suspended)
+}
+
+// IsActiveAs reports whether a server of Raft is the present instance of an active member.
+func (r *Roster) IsActiveAs(s raft.Server) bool {
+	m := r.Members[ledger.NodeID(s.Address)]
+	return m.Standing == ledger.Active && ServerID(m.Raft) == s.ID
+}
+
+// At returns r without the suspensions that are over. Only a log entry ends a suspension in the ledger, and the
+// suspended member may be needed to commit that entry, or be the leader that brings it. now is called only if needed.
+func (r *Roster) At(now func() ledger.Time) *Roster {
+	if !r.hasSuspended {
+		return r
+	}
+	t, ended := now(), 0
+	for _, m := range r.Members {
+		if m.ResumesBy(t) {
+			ended++
+		}
+	}
+	if ended == 0 {
+		return r
+	}
+	if known := r.resumed.Load(); known != nil && known.ended == ended {
+		return known.Roster
+	}
+	rows := &stack{layers: []*Layer{{}}}
+	for key, value := range r.rows {
+		rows.Put([]byte(key), value)
+	}
+	ledger.New(rows, nil).AnticipateResumes(t)
+	later := r.next(readHot(rows), r.Event)
+	r.resumed.Store(&resumedRoster{later, ended})
+	return later
 }
 
 // BelongsInRaft reports whether m should be in the raft group, voting or not. A member from

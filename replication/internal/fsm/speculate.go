@@ -18,11 +18,12 @@ func (sm *FSM) Speculate(rows *Layer, f func(Mark, ledger.KV) error) error {
 }
 
 // RosterBefore is who will be a member with which role when the entries before index
-// are applied: those in our log, and those earlier in the same batch.
+// are applied: those in our log, and those earlier in the same batch. It applies every command as the
+// state machine will, because the rules about members also read handoffs.
 func (sm *FSM) RosterBefore(logs raft.LogStore, index uint64, batch []*raft.Log) (r *Roster, err error) {
 	try := func(s ledger.KV, e *raft.Log) error {
-		if e.Type != raft.LogCommand || !EntryAboutMembers(e.Data) {
-			return nil // it changes nobody's role
+		if e.Type != raft.LogCommand {
+			return nil
 		}
 		_, err := ledger.New(s, sm.VerifySignature).Apply(e.Data)
 		return err

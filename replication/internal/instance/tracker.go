@@ -115,6 +115,12 @@ func (t *Tracker) SetStalled(is bool) { t.set(&t.reported.Stalled, is) }
 // SetUndialable reports whether the node leaves the lead to a voter that can be dialled.
 func (t *Tracker) SetUndialable(is bool) { t.set(&t.reported.Undialable, is) }
 
+// SetSlowDisk reports whether the node leaves the lead to a voter with a quicker disk.
+func (t *Tracker) SetSlowDisk(is bool) { t.set(&t.reported.SlowDisk, is) }
+
+// SetStandsIn reports whether the node may lead against its preferences, because no other has led for some time.
+func (t *Tracker) SetStandsIn(is bool) { t.set(&t.reported.StandsIn, is) }
+
 func (t *Tracker) set(fact *bool, is bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -77,6 +77,7 @@ func (s *Store) Close() error { return errors.Join(s.WAL.wal.Close(), s.meta.Clo
 // Bounds are the index of the newest snapshot, and the ends of the log.
 type Bounds struct {
 	Snapshot, first, last uint64
+	snapshotTerm          uint64
 	configuration         raft.Configuration // of the snapshot
 }
 
@@ -90,7 +91,7 @@ func (s *Store) Bounds() (b Bounds, err error) {
 		return b, fmt.Errorf("list snapshots: %w", err)
 	}
 	if len(list) > 0 {
-		b.Snapshot, b.configuration = list[0].Index, list[0].Configuration
+		b.Snapshot, b.snapshotTerm, b.configuration = list[0].Index, list[0].Term, list[0].Configuration
 	}
 	if b.first, err = s.WAL.FirstIndex(); err != nil {
 		return b, err
@@ -126,18 +127,26 @@ func (s *Store) ConfigurationAt(index uint64) (raft.Configuration, error) {
 	return b.configuration, nil
 }
 
-// PrepareStart returns the bounds as it finds them. It empties a log that ends before the snapshot, because that would
-// refuse the next entry. A crash during the installation of a snapshot leaves such a log.
+// PrepareStart returns the bounds as it finds them. It empties a log that the snapshot does not continue, because that
+// would refuse the next entry. A crash during the installation of a snapshot leaves such a log: it ends before the
+// snapshot, or has another leader's entry at the snapshot's index, after which nothing can have been committed.
 func (s *Store) PrepareStart() (Bounds, error) {
 	b, err := s.Bounds()
 	if err != nil {
 		return b, fmt.Errorf("look at the raft log: %w", err)
 	}
 	s.Snapshots.latest.Store(b.Snapshot)
-	if b.last > 0 && b.last < b.Snapshot {
+	endsEarlier := b.last > 0 && b.last < b.Snapshot
+	if endsEarlier || s.divergesFromSnapshot(b) {
 		return b, s.Logs.DeleteRange(b.first, b.last)
 	}
 	return b, nil
+}
+
+func (s *Store) divergesFromSnapshot(b Bounds) bool {
+	var e raft.Log
+	hasEntry := b.Snapshot > 0 && s.WAL.Peek(b.Snapshot, &e) == nil
+	return hasEntry && e.Term != b.snapshotTerm
 }
 
 // CountInstall counts how often this snapshot was installed, on disk.

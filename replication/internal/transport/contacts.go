@@ -19,11 +19,12 @@ type Contact struct {
 	HasVerdict bool
 
 	// The rest is known only to a leader.
-	Match        uint64    // the last entry that the peer has for certain
-	LastAppended time.Time // when it last took entries, or a part of a snapshot
-	LastFollowed time.Time // when the last call was made that it answered as a follower
-	Term         uint64    // of that call
-	LastProgress time.Time // when it last had all that was committed, or more than before
+	Match        uint64        // the last entry that the peer has for certain
+	LastAppended time.Time     // when it last took entries, or a part of a snapshot
+	AppendTook   time.Duration // the round trip of the last call with entries, which includes its fsync
+	LastFollowed time.Time     // when the last call was made that it answered as a follower
+	Term         uint64        // of that call
+	LastProgress time.Time     // when it last had all that was committed, or more than before
 
 	had    uint64    // Match at the last look for progress
 	commit uint64    // the commit index that it was told

@@ -54,8 +54,10 @@ func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err e
 		if req.LeadershipTransfer && !g.isSuccessor(peer, req.Term) {
 			return nil, errors.New("leadership is not transferred")
 		}
+		g.vouchForCandidate(peer, &req.RPCHeader)
 		return ignoreResponse, g.checkVote(participation.Vote, peer, req.LastLogTerm, req.LastLogIndex)
 	case *raft.RequestPreVoteRequest:
+		g.vouchForCandidate(peer, &req.RPCHeader)
 		return ignoreResponse, g.checkVote(participation.PreVote, peer, req.LastLogTerm, req.LastLogIndex)
 	default:
 		return nil, fmt.Errorf("%T is not used here", cmd)
@@ -100,15 +102,37 @@ func (g *guard) checkCaller(peer string, cmd any) error {
 // A voter that the ledger has just demoted still counts while this node's Raft configuration lists it, because as the
 // leader it must replicate the configuration change that demotes it.
 func (g *guard) checkSender(peer, id string) error {
-	if g.FSM.Roster().IsBarred(ledger.NodeID(peer)) {
+	if code := ledger.NodeID(peer); g.FSM.Roster().IsBarred(code) && g.Members.Present().IsBarred(code) {
+		g.Members.Learn() // the officers may have admitted it again since
 		return errors.New("the sender is turned away by the ledger")
 	}
-	if g.isLedgerVoter(peer, id) || g.isRaftVoter(id, peer) {
+	if g.isRaftVoter(id, peer) || g.isProvedVoter(peer, id) {
 		return nil
 	}
 	// This node's ledger may be too old to know a new voter. It asks other nodes for the list, so that the sender's next call can pass.
 	g.Members.Learn()
 	return errors.New("the sender is no voter, or not in this incarnation")
+}
+
+// isProvedVoter reports whether signed events show that a peer is a voter under this Raft id, or has been one since the
+// last event of this node's ledger. A former voter leads until its successor has the log, and that may be this node.
+func (g *guard) isProvedVoter(peer, id string) bool {
+	return g.isLedgerVoter(peer, id) || g.Members.HasVotedSince(ledger.NodeID(peer), fsm.RaftIDOf(raft.ServerID(id)))
+}
+
+// vouchForCandidate works around a rule of hashicorp/raft that the Raft paper lacks: a node refuses a candidate that its
+// own configuration does not list as a voter. A voter that was off during a promotion could then block a majority.
+//
+// Raft uses the id in a request only for that rule, and stores a vote under the sender's address. So the request of a
+// proved voter gets the id of one that Raft knows. All other rules hold, so a candidate still disturbs no leader.
+func (g *guard) vouchForCandidate(peer string, header *raft.RPCHeader) {
+	if id := string(header.ID); g.isRaftVoter(id, peer) || !g.isProvedVoter(peer, id) {
+		return
+	}
+	servers := g.configuration().Servers
+	if i := slices.IndexFunc(servers, func(s raft.Server) bool { return s.Suffrage == raft.Voter }); i >= 0 {
+		header.ID = []byte(servers[i].ID)
+	}
 }
 
 // isLedgerVoter reports whether a peer is a voter under this Raft id, according to this node's ledger or to later signed
@@ -186,22 +210,32 @@ func (g *guard) checkNewEntries(req *raft.AppendEntriesRequest, entries []*raft.
 // Raft looks for the entry before an append only in its log, which no longer has the entries that a snapshot covers. So if a
 // follower has stored the first entries after a snapshot and its answer is lost, it refuses the repeated append until the
 // leader changes. If that previous entry was applied here with the same term, both logs agree, and the lookup can be left out.
+//
+// While the log after a snapshot is empty, Raft would also store an append that begins with entry 1, and obey a configuration
+// in it. The guard checks no configuration at an applied index, so those entries must not reach Raft either.
 func (g *guard) skipAppliedEntries(req *raft.AppendEntriesRequest) {
 	applied, previous := g.FSM.Applied(), req.PrevLogEntry
-	previousIsApplied := previous != 0 && previous <= applied
-	if !previousIsApplied || previous >= g.raft.LastIndex() {
-		return
-	}
-	if !g.FSM.MatchesTerm(previous, req.PrevLogTerm) {
-		return
-	}
-	if err := g.Logs.GetLog(previous, new(raft.Log)); !errors.Is(err, raft.ErrLogNotFound) {
+	beginsWithAppliedEntry := previous == 0 && len(req.Entries) > 0 && applied > 0
+	if !beginsWithAppliedEntry && !g.followsCompactedEntry(req, applied) {
 		return
 	}
 	// Entries beyond the end of this append were not compared with the leader's, so the append must not commit them.
 	req.LeaderCommitIndex = min(req.LeaderCommitIndex, previous+uint64(len(req.Entries)))
 	req.PrevLogEntry, req.PrevLogTerm = 0, 0
 	req.Entries = req.Entries[min(applied-previous, uint64(len(req.Entries))):]
+}
+
+// followsCompactedEntry reports whether the entry before an append was applied here, and Raft would not find it.
+func (g *guard) followsCompactedEntry(req *raft.AppendEntriesRequest, applied uint64) bool {
+	previous := req.PrevLogEntry
+	previousIsApplied := previous != 0 && previous <= applied
+	if !previousIsApplied || previous >= g.raft.LastIndex() {
+		return false
+	}
+	if !g.FSM.MatchesTerm(previous, req.PrevLogTerm) {
+		return false
+	}
+	return errors.Is(g.Logs.GetLog(previous, new(raft.Log)), raft.ErrLogNotFound)
 }
 
 // checkNotRewritten refuses an entry that would replace one that this node has already applied or knows to be committed.

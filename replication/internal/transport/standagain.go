@@ -18,9 +18,13 @@ func (t *Transport) WouldBeElected(ctx context.Context, lastIndex, lastTerm uint
 	}
 	servers := t.guard.configuration().Servers
 	answers := make(chan bool, len(servers))
-	asked := 0
+	asked, own := 0, 0
 	for _, s := range servers {
-		if s.Suffrage != raft.Voter || s.ID == self {
+		if s.Suffrage != raft.Voter {
+			continue
+		}
+		if s.ID == self {
+			own = 1
 			continue
 		}
 		asked++
@@ -33,7 +37,7 @@ func (t *Transport) WouldBeElected(ctx context.Context, lastIndex, lastTerm uint
 			return false
 		}
 	}
-	needed := (asked + 1) / 2 // beside this node's own
+	needed := (asked+own)/2 + 1 - own
 	for ; needed > 0 && asked >= needed; asked-- {
 		select {
 		case <-ctx.Done():
