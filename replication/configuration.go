@@ -46,6 +46,19 @@ func (c change) submit(r *raft.Raft) raft.IndexFuture {
 	}
 }
 
+// applyTo returns the configuration that Raft makes of conf.
+func (c change) applyTo(conf raft.Configuration) raft.Configuration {
+	servers := slices.DeleteFunc(slices.Clone(conf.Servers), func(s raft.Server) bool { return s.ID == c.server.ID })
+	changed := raft.Server{ID: c.server.ID, Address: c.server.Address, Suffrage: raft.Nonvoter}
+	if c.kind == promote {
+		changed.Suffrage = raft.Voter
+	}
+	if c.kind != removeServer {
+		servers = append(servers, changed)
+	}
+	return raft.Configuration{Servers: servers}
+}
+
 // A lineup is what the leader knows when it chooses a change.
 type lineup struct {
 	conf    raft.Configuration
@@ -75,7 +88,7 @@ func (l lineup) nextChange() *change {
 	if len(ready) > 0 && !leavesEvenNumber {
 		return &change{promote, ready[0]}
 	}
-	if isOneAbsent {
+	if isOneAbsent || kept == 0 {
 		return nil
 	}
 	return l.demotion(func(m ledger.Member) bool { return !m.Voter })
@@ -105,30 +118,20 @@ func (l lineup) chosenVoters() (kept int, ready []raft.Server, isOneAbsent bool)
 // demotion takes the vote of the first voter that should lose it and is not needed. Raft uses a configuration as soon
 // as it is appended, so a demotion that leaves no majority would stop the ledger and could not be taken back.
 func (l lineup) demotion(shouldLoseVote func(ledger.Member) bool) *change {
-	voters := fsm.VotersOf(l.conf)
+	group := l.group()
 	for _, s := range l.conf.Servers {
-		if s.Suffrage != raft.Voter || !shouldLoseVote(l.memberAt(s)) {
-			continue
-		}
-		following := 0
-		for _, code := range voters {
-			isOther := code != ledger.NodeID(s.Address)
-			if isOther && l.follows(code) && !l.roster.IsBarred(code) {
-				following++
-			}
-		}
-		if 2*following > len(voters)-1 {
+		if s.Suffrage == raft.Voter && shouldLoseVote(l.memberAt(s)) && group.CanSpare(ledger.NodeID(s.Address)) {
 			return &change{demote, s}
 		}
 	}
 	return nil
 }
 
-// group returns Raft's voters, and says which of them the ledger no longer counts on.
+// group returns Raft's voters, and says which of them cannot connect any more.
 func (l lineup) group() voting.Group[ledger.NodeID] {
 	g := voting.Group[ledger.NodeID]{Voters: fsm.VotersOf(l.conf), IsHeard: l.follows}
 	for _, s := range l.conf.Servers {
-		if s.Suffrage == raft.Voter && !l.roster.IsActiveAs(s) {
+		if s.Suffrage == raft.Voter && !l.roster.MayConnectAs(s) {
 			g.Barred = append(g.Barred, ledger.NodeID(s.Address))
 		}
 	}
@@ -150,31 +153,58 @@ func (rep *Replica) follows(code ledger.NodeID) bool {
 	return answers && isListed && rep.caughtUp(string(code))
 }
 
+// confirmedLineup passes a barrier, so that all earlier entries have taken effect. The caller holds the whole appendLock.
+// A voter counts as following only if it has answered since, because one that has just lost power would seem to for a while.
+func (rep *Replica) confirmedLineup(ctx context.Context) (lineup, error) {
+	began := time.Now()
+	if err := rep.await(ctx, rep.raft.Barrier(enqueueTimeout)); err != nil {
+		return lineup{}, err
+	}
+	voters := rep.otherVoters()
+	isUnconfirmed := func(code ledger.NodeID) bool {
+		return slices.Contains(voters, code) && rep.transport.Peers.Get(string(code)).LastFollowed.Before(began)
+	}
+	mayStillAnswer := func(code ledger.NodeID) bool { return rep.follows(code) && isUnconfirmed(code) }
+	for time.Since(began) < rep.conf.Timing.Heartbeat/5 && slices.ContainsFunc(voters, mayStillAnswer) {
+		if !rep.pause(rep.pollInterval() / 20) {
+			return lineup{}, ErrStopped
+		}
+	}
+	l := rep.lineup()
+	l.follows = func(code ledger.NodeID) bool { return rep.follows(code) && !isUnconfirmed(code) }
+	return l, nil
+}
+
 // reconcile makes Raft's configuration follow the ledger.
 func (rep *Replica) reconcile(ctx context.Context) error {
 	for rep.lineup().nextChange() != nil {
-		if err := rep.changeOnce(ctx); err != nil {
+		hasChanged, err := rep.changeOnce(ctx)
+		if err != nil {
 			return err
+		}
+		if !hasChanged {
+			return nil
 		}
 	}
 	return nil
 }
 
 // changeOnce makes one change on exactly the state that the entries before it make, because followers judge it by that
-// state. So no proposal enters meanwhile, and a barrier lets all earlier ones take effect.
-func (rep *Replica) changeOnce(ctx context.Context) error {
+// state. So no proposal enters meanwhile.
+func (rep *Replica) changeOnce(ctx context.Context) (hasChanged bool, err error) {
 	if err := rep.appendLock.Acquire(ctx, allShares); err != nil {
-		return err
+		return false, err
 	}
 	defer rep.appendLock.Release(allShares)
-	if err := rep.await(ctx, rep.raft.Barrier(enqueueTimeout)); err != nil {
-		return err
+	l, err := rep.confirmedLineup(ctx)
+	if err != nil {
+		return false, err
 	}
-	c := rep.lineup().nextChange()
+	c := l.nextChange()
 	if c == nil {
-		return nil
+		return false, nil
 	}
-	return rep.commitChange(ctx, *c)
+	return true, rep.commitChange(ctx, *c)
 }
 
 // commitChange needs the whole appendLock, and a barrier that has passed under it.

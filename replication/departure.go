@@ -49,22 +49,26 @@ func departureIn(signed ledger.Signed) (departure, bool) {
 // members once the command is applied, so a command that the ledger refuses costs nobody a vote. The error is
 // errStillNeeded if the command must not be appended now.
 func (l lineup) changeBefore(d departure, after *fsm.Roster) (*change, error) {
-	member := server(l.roster.Members[d.member], raft.Voter)
-	isActiveVoter := slices.Contains(l.conf.Servers, member) && l.roster.IsActiveAs(member)
-	if !isActiveVoter || after.IsActiveAs(member) {
+	was, is := l.roster.Members[d.member], after.Members[d.member]
+	member := server(was, raft.Voter)
+	votes := slices.Contains(l.conf.Servers, member) && l.roster.MayConnectAs(member)
+	stays := is.Raft == was.Raft && is.Standing == was.Standing
+	if !votes || stays {
 		return nil, nil
 	}
-	outlook := l.group().Without(d.member)
+	group := l.group()
+	outlook := group.Without(d.member)
 	if outlook.Stops && d.canWait {
 		return nil, errStillNeeded
 	}
 	if outlook.Stops || !outlook.LowersMajority {
 		return nil, nil
 	}
-	if c := l.demotion(func(m ledger.Member) bool { return m.Standing != ledger.Active }); c != nil {
-		return c, nil
+	first := d.member
+	if len(group.Barred) > 0 { // the member's vote may be needed to take theirs
+		first = group.Barred[0]
 	}
-	return l.demotion(func(m ledger.Member) bool { return m.Code == d.member }), nil
+	return l.demotion(func(m ledger.Member) bool { return m.Code == first }), nil
 }
 
 // prepareDeparture commits the changes that must precede the log entry of a departure. The caller holds the whole
@@ -73,7 +77,8 @@ func (rep *Replica) prepareDeparture(ctx context.Context, d departure, entry []b
 	if !slices.Contains(fsm.VotersOf(rep.configuration()), d.member) {
 		return nil
 	}
-	if err := rep.await(ctx, rep.raft.Barrier(enqueueTimeout)); err != nil {
+	l, err := rep.confirmedLineup(ctx)
+	if err != nil {
 		return notLeading(err)
 	}
 	next := &raft.Log{Index: rep.raft.LastIndex() + 1, Type: raft.LogCommand, Data: entry}
@@ -82,7 +87,7 @@ func (rep *Replica) prepareDeparture(ctx context.Context, d departure, entry []b
 		return err
 	}
 	for {
-		c, err := rep.lineup().changeBefore(d, after)
+		c, err := l.changeBefore(d, after)
 		if err != nil {
 			return err
 		}
@@ -95,13 +100,27 @@ func (rep *Replica) prepareDeparture(ctx context.Context, d departure, entry []b
 		if !rep.isRaftVoter() {
 			return NotLeader{}
 		}
+		l.conf = rep.configuration()
 	}
 }
 
 // OutlookWithout says whether the ledger would go on if a member left, or were merged, suspended, revoked or replaced
 // now. The leader decides by the same rule, with the voters that follow it as those that are heard.
 func (rep *Replica) OutlookWithout(code ledger.NodeID, isHeard func(ledger.NodeID) bool) voting.Outlook[ledger.NodeID] {
-	return lineup{conf: rep.configuration(), roster: rep.fsm.Roster(), follows: isHeard}.group().Without(code)
+	return lineup{conf: rep.configuration(), roster: rep.fsm.Roster(), follows: isHeard}.outlookWithout(code)
+}
+
+// outlookWithout also looks at the configurations that the leader is about to make, because it may append the
+// command after any of them.
+func (l lineup) outlookWithout(code ledger.NodeID) voting.Outlook[ledger.NodeID] {
+	now := l.group().Without(code)
+	for c := l.nextChange(); c != nil && !now.Stops; c = l.nextChange() {
+		l.conf = c.applyTo(l.conf)
+		if later := l.group().Without(code); later.Stops {
+			return later
+		}
+	}
+	return now
 }
 
 // standAsFormerVoter closes a gap in hashicorp/raft, where a node without a vote in its latest configuration never stands.
@@ -112,7 +131,7 @@ func (rep *Replica) standAsFormerVoter() {
 		isLeaderless := rep.raft.State() == raft.Follower && rep.leader() == ""
 		return isLeaderless && !rep.isRaftVoter() && rep.may(participation.Lead)
 	}
-	if !mayStand() || !rep.hasUncommittedDemotion() {
+	if !mayStand() || !rep.transport.IsBeingDemoted(voter(rep.conf.Self, rep.conf.Raft)) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(rep.ctx, rep.conf.Timing.RPC)
@@ -121,21 +140,4 @@ func (rep *Replica) standAsFormerVoter() {
 	if rep.transport.WouldBeElected(ctx, index, term) && mayStand() {
 		rep.transport.Campaign(ctx)
 	}
-}
-
-// hasUncommittedDemotion reports whether this node votes in the configuration before the last one, unless it knows that
-// the last one is committed.
-func (rep *Replica) hasUncommittedDemotion() bool {
-	committed := max(rep.raft.CommitIndex(), rep.fsm.Applied())
-	for i := rep.raft.LastIndex(); i > committed; i-- {
-		var e raft.Log
-		if err := rep.store.WAL.Peek(i, &e); err != nil {
-			return false
-		}
-		if e.Type == raft.LogConfiguration {
-			before, err := rep.store.ConfigurationAt(i - 1)
-			return err == nil && slices.Contains(before.Servers, voter(rep.conf.Self, rep.conf.Raft))
-		}
-	}
-	return false
 }

@@ -316,7 +316,7 @@ func (l *learner) absorb(lesson []byte) (news, again bool, err error) {
 func (l *learner) noteChanges(v ledger.View, after uint64) {
 	for _, e := range v.Since(after, 1<<30) {
 		l.progress.heads[e.Outcome.Head] = true
-		if e.Act != ledger.Seat {
+		if e.Act != ledger.Seat && e.Act != ledger.Genesis {
 			continue
 		}
 		for _, m := range v.Members() {

@@ -3,7 +3,7 @@ package voting
 // A Group is the voters of Raft's configuration, which follows the ledger's voters with some delay.
 type Group[Code ~string] struct {
 	Voters  []Code
-	Barred  []Code // those of the voters that the ledger has suspended, merged, replaced or excluded
+	Barred  []Code // those of the voters that the ledger has suspended, replaced or excluded
 	IsHeard func(Code) bool
 }
 
@@ -40,6 +40,12 @@ func (g Group[Code]) Without(member Code) Outlook[Code] {
 	o.NeedsMember = commitsWithMember && heard >= neededAfter
 	o.Stops = !o.NeedsMember || !g.IsHeard(member)
 	return o
+}
+
+// CanSpare reports whether the voters that are heard are still a majority if one voter loses its vote.
+func (g Group[Code]) CanSpare(voter Code) bool {
+	o := g.Without(voter)
+	return len(o.Remaining)-len(o.Silent) >= majorityOf(len(g.Voters)-1)
 }
 
 func majorityOf(voters int) int { return voters/2 + 1 }

@@ -76,10 +76,10 @@ func (r *Roster) IsBarred(code ledger.NodeID) bool {
 	return known && (m.Standing.Out() || m.Standing == ledger.Suspended)
 }
 
-// IsActiveAs reports whether a server of Raft is the present instance of an active member.
-func (r *Roster) IsActiveAs(s raft.Server) bool {
+// MayConnectAs reports whether a server of Raft is the present instance of a member that the others still speak to.
+func (r *Roster) MayConnectAs(s raft.Server) bool {
 	m := r.Members[ledger.NodeID(s.Address)]
-	return m.Standing == ledger.Active && ServerID(m.Raft) == s.ID
+	return m.Standing.MayAct() && ServerID(m.Raft) == s.ID
 }
 
 // At returns r without the suspensions that are over. Only a log entry ends a suspension in the ledger, and the

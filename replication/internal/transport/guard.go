@@ -98,71 +98,6 @@ func (g *guard) checkCaller(peer string, cmd any) error {
 	return nil
 }
 
-// checkSender returns an error unless the peer is a voter under this Raft id, because only voters lead or stand for election.
-// A voter that the ledger has just demoted still counts while this node's Raft configuration lists it, because as the
-// leader it must replicate the configuration change that demotes it.
-func (g *guard) checkSender(peer, id string) error {
-	if code := ledger.NodeID(peer); g.FSM.Roster().IsBarred(code) && g.Members.Present().IsBarred(code) {
-		g.Members.Learn() // the officers may have admitted it again since
-		return errors.New("the sender is turned away by the ledger")
-	}
-	if g.isRaftVoter(id, peer) || g.isProvedVoter(peer, id) {
-		return nil
-	}
-	// This node's ledger may be too old to know a new voter. It asks other nodes for the list, so that the sender's next call can pass.
-	g.Members.Learn()
-	return errors.New("the sender is no voter, or not in this incarnation")
-}
-
-// isProvedVoter reports whether signed events show that a peer is a voter under this Raft id, or has been one since the
-// last event of this node's ledger. A former voter leads until its successor has the log, and that may be this node.
-func (g *guard) isProvedVoter(peer, id string) bool {
-	return g.isLedgerVoter(peer, id) || g.Members.HasVotedSince(ledger.NodeID(peer), fsm.RaftIDOf(raft.ServerID(id)))
-}
-
-// vouchForCandidate works around a rule of hashicorp/raft that the Raft paper lacks: a node refuses a candidate that its
-// own configuration does not list as a voter. A voter that was off during a promotion could then block a majority.
-//
-// Raft uses the id in a request only for that rule, and stores a vote under the sender's address. So the request of a
-// proved voter gets the id of one that Raft knows. All other rules hold, so a candidate still disturbs no leader.
-func (g *guard) vouchForCandidate(peer string, header *raft.RPCHeader) {
-	if id := string(header.ID); g.isRaftVoter(id, peer) || !g.isProvedVoter(peer, id) {
-		return
-	}
-	servers := g.configuration().Servers
-	if i := slices.IndexFunc(servers, func(s raft.Server) bool { return s.Suffrage == raft.Voter }); i >= 0 {
-		header.ID = []byte(servers[i].ID)
-	}
-}
-
-// isLedgerVoter reports whether a peer is a voter under this Raft id, according to this node's ledger or to later signed
-// events that it has learned from other members.
-func (g *guard) isLedgerVoter(peer, id string) bool {
-	code, roster := ledger.NodeID(peer), g.FSM.Roster()
-	isVoter := func(m ledger.Member) bool {
-		return m.Voter && fsm.BelongsInRaft(m) && string(fsm.ServerID(m.Raft)) == id
-	}
-	if isVoter(roster.Members[code]) || isVoter(g.Members.Present().Members[code]) {
-		return true
-	}
-	if self, ok := roster.Members[g.Self]; ok && self.Raft == g.ID {
-		return false
-	}
-	// This node has just joined and is not in its own ledger yet. Until it is, it trusts the voters that it was told on joining.
-	return slices.Contains(g.Introduced, raft.Server{ID: raft.ServerID(id), Address: raft.ServerAddress(peer), Suffrage: raft.Voter})
-}
-
-// isRaftVoter reports whether this node's latest Raft configuration lists the peer as a voter under this Raft id.
-func (g *guard) isRaftVoter(id, peer string) bool {
-	for _, s := range g.configuration().Servers {
-		isPeer := string(s.ID) == id && string(s.Address) == peer
-		if isPeer && s.Suffrage == raft.Voter {
-			return true
-		}
-	}
-	return false
-}
-
 // checkAppend checks the order and terms of all entries in an AppendEntries request, and then those that Raft will store.
 func (g *guard) checkAppend(req *raft.AppendEntriesRequest) error {
 	previousTerm := req.PrevLogTerm
@@ -301,7 +236,7 @@ func (g *guard) checkConfiguration(old, next raft.Configuration, index uint64, b
 		// This node's ledger is still empty, so it has no roles to compare. The sender is a voter that it was told on joining.
 		return nil
 	}
-	err := checkRoles(old, next, roster)
+	err := CheckRoles(old, next, roster)
 	if err == nil {
 		return nil
 	}
@@ -313,12 +248,12 @@ func (g *guard) checkConfiguration(old, next raft.Configuration, index uint64, b
 	if err != nil {
 		return err
 	}
-	return checkRoles(old, next, pendingRoster)
+	return CheckRoles(old, next, pendingRoster)
 }
 
-// checkRoles returns an error if the Raft configuration next adds a server or gives it a vote although the ledger's
+// CheckRoles returns an error if the Raft configuration next adds a server or gives it a vote although the ledger's
 // list of members does not allow that. A server of the configuration old may always keep its role or be demoted.
-func checkRoles(old, next raft.Configuration, roster *fsm.Roster) error {
+func CheckRoles(old, next raft.Configuration, roster *fsm.Roster) error {
 	for _, s := range next.Servers {
 		if !mayHaveRole(s, old, roster) {
 			return fmt.Errorf("configuration gives %s a role it does not have", s.Address)
