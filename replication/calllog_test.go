@@ -21,9 +21,10 @@ import (
 type callLog struct {
 	t testing.TB
 
-	mu       sync.Mutex
-	lines    []logLine
-	refusals map[refusedCalls]*refusalRun
+	mu        sync.Mutex
+	lines     []logLine
+	refusals  map[refusedCalls]*refusalRun
+	isExcused func(follower ledger.NodeID) bool // may be nil
 }
 
 // A logLine is formatted only after a failure.
@@ -120,10 +121,18 @@ func isMistrust(err error) bool {
 	return strings.Contains(text, "refused: ") && !isExcused
 }
 
+// excuse lets some followers refuse, because they run a release with that fault.
+func (l *callLog) excuse(isExcused func(follower ledger.NodeID) bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.isExcused = isExcused
+}
+
 func (l *callLog) noteOutcome(calls refusedCalls, timeout time.Duration, refusal error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if refusal == nil {
+	isExcused := l.isExcused != nil && l.isExcused(calls.follower)
+	if refusal == nil || isExcused {
 		delete(l.refusals, calls)
 		return
 	}

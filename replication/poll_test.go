@@ -577,3 +577,22 @@ func TestAfterAPowerCutAnyMajorityElects(t *testing.T) {
 }
 
 func acceptAll(ed25519.PublicKey, []byte, []byte) bool { return true }
+
+// The member shows the reverted voter one event, says that it has more, and loses power. The candidate has that one event.
+func TestAMemberThatGoesOffAfterAShortProofStillCounts(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		e := newFederationOfFour(t, nil)
+		e.takeImage(e.victim)
+		e.commit(e.leader)
+		e.settled(e.before + 1)
+		e.switchOff(e.behind)
+		e.commitLaterEvents()
+		e.cutPower(e.leader)
+		e.revert(e.victim)
+		e.switchOn(e.victim)
+		e.pass(4 * trialTimeout)
+		e.cutPower(e.member)
+		e.switchOn(e.behind)
+		e.requireBlocked()
+	})
+}

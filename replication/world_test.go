@@ -142,16 +142,16 @@ type mesh struct {
 	callLog *callLog
 	admits  func(from, to string) bool // if set, it decides who may connect
 
-	mu      sync.Mutex // guards what follows
-	addrs   map[string]string
-	logs    map[string]forwardee
-	cut     map[string]bool                                 // cut off from all others
-	blocked map[[2]string]bool                              // the first cannot reach the second
-	still   map[string]bool                                 // takes calls and never answers
-	noDial  map[[2]string]bool                              // the first cannot dial the second for Raft
-	lies    map[string]func(from uint64) []byte             // what a member teaches instead of the truth
-	shows   map[string]func(from uint64, signed int) []byte // what a member shows instead of its evidence
-	wrote   map[[2]string]int                               // writes from one to another, as the caller of the connection
+	mu     sync.Mutex // guards what follows
+	addrs  map[string]string
+	logs   map[string]forwardee
+	cut    map[string]bool                                 // cut off from all others
+	apart  map[[2]string]bool                              // these two cannot reach each other
+	still  map[string]bool                                 // takes calls and never answers
+	noDial map[[2]string]bool                              // the first cannot dial the second for Raft
+	lies   map[string]func(from uint64) []byte             // what a member teaches instead of the truth
+	shows  map[string]func(from uint64, signed int) []byte // what a member shows instead of its evidence
+	wrote  map[[2]string]int                               // writes from one to another, as the caller of the connection
 }
 
 // A forwardee is the far end of a Forwarder.
@@ -165,7 +165,7 @@ type forwardee interface {
 func newMesh(t testing.TB) *mesh {
 	return &mesh{
 		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]forwardee{}, cut: map[string]bool{},
-		callLog: newCallLog(t), blocked: map[[2]string]bool{},
+		callLog: newCallLog(t), apart: map[[2]string]bool{},
 		still: map[string]bool{}, noDial: map[[2]string]bool{},
 		lies: map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
 		shows: map[string]func(uint64, int) []byte{},
@@ -182,10 +182,14 @@ func (m *mesh) host(code string) (link.Network, string) {
 
 func (m *mesh) find(from, to string) (addr string, log forwardee) {
 	m.mu.Lock()
-	isCut := m.cut[from] || m.cut[to] || m.blocked[[2]string{from, to}]
+	isCut := m.cut[from] || m.cut[to] || m.apart[[2]string{from, to}]
 	addr, log = m.addrs[to], m.logs[to]
 	m.mu.Unlock()
-	if isCut || m.admits != nil && !m.admits(from, to) {
+	isChecked := m.admits != nil && to != "" // a rogue names no recipient
+	if isCut {
+		return "", nil
+	}
+	if isChecked && !m.admits(from, to) {
 		return "", nil
 	}
 	return addr, log
@@ -198,11 +202,12 @@ func (m *mesh) serve(code ledger.NodeID, log forwardee) {
 	m.logs[string(code)] = log
 }
 
-// block ends and refuses the connections that one node makes to another. The other direction stays open.
-func (m *mesh) block(from, to ledger.NodeID, isBlocked bool) {
+// separate ends and refuses all connections between two nodes.
+func (m *mesh) separate(a, b ledger.NodeID, areApart bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.blocked[[2]string{string(from), string(to)}] = isBlocked && from != to
+	m.apart[[2]string{string(a), string(b)}] = areApart
+	m.apart[[2]string{string(b), string(a)}] = areApart
 }
 
 // freeze has a node stand still: calls to it hang, and nobody hears from it.
