@@ -3,6 +3,7 @@ package federation
 import (
 	"context"
 	"math"
+	"slices"
 	"sync"
 	"time"
 )
@@ -144,4 +145,55 @@ func (g *Gossip) ForemostClock() (ahead time.Duration, known bool) {
 		}
 	}
 	return ahead, known
+}
+
+// clockSplit is how far the two middle clocks of an even number may differ and still count as one time.
+const clockSplit = time.Minute
+
+// middleClocks returns how far the two middle clocks of the voters are ahead of this node's, and how many clocks are known.
+// Of an odd number both are the same clock. This node's own clock counts if it is a voter.
+func (g *Gossip) middleClocks() (middle clockBounds, clocks int) {
+	var offsets []time.Duration
+	for _, m := range g.conf.Endpoint.Registry().Peers() {
+		if !m.Voter {
+			continue
+		}
+		if m.ID == g.self {
+			offsets = append(offsets, 0)
+		} else if p := g.view.peer(m.ID); p.ClockKnown {
+			offsets = append(offsets, p.Clock)
+		}
+	}
+	clocks = len(offsets)
+	if clocks == 0 {
+		return middle, 0
+	}
+	slices.Sort(offsets)
+	return clockBounds{offsets[(clocks-1)/2], offsets[clocks/2]}, clocks
+}
+
+func (b clockBounds) isSplit() bool { return b.most > b.least+clockSplit }
+
+// median is the mean of two middle clocks that agree. The mean of two that differ would be a time that no clock shows,
+// so then only the offset counts that both of them prove.
+func (b clockBounds) median() time.Duration {
+	if b.isSplit() {
+		return b.closestToZero()
+	}
+	return b.least + (b.most-b.least)/2
+}
+
+// ClockOffset returns how far the median of the voters' wall clocks is ahead of this node's clock, and how many clocks are known.
+func (g *Gossip) ClockOffset() (ahead time.Duration, clocks int) {
+	middle, clocks := g.middleClocks()
+	return middle.median(), clocks
+}
+
+// JudgeClock is ClockOffset for a caller that decides whether this node's clock is wrong. That takes three clocks, so that
+// a single wrong one decides nothing. It also cannot be judged if half of the clocks bear this one out, and half do not.
+func (g *Gossip) JudgeClock() (ahead time.Duration, isJudged bool) {
+	middle, clocks := g.middleClocks()
+	ahead = middle.median()
+	isTie := middle.isSplit() && ahead.Abs() <= clockSplit/2
+	return ahead, clocks >= 3 && !isTie
 }

@@ -57,6 +57,36 @@ func testWrongClocksAreFound(t *testing.T) {
 	}
 }
 
+// The mean of the two middle clocks would make all four look wrong.
+func TestTwoSlowClocksOfFourProveNoClockWrong(t *testing.T) {
+	virtual.Test(t, testTwoSlowClocksOfFourProveNoClockWrong)
+}
+
+func testTwoSlowClocksOfFourProveNoClockWrong(t *testing.T) {
+	all := ports(t, "SOE", "ANT", "GAU", "SAT")
+	clocks := timed(t, all)
+	all.allSee(t)
+	awaitVerdict := func(n *node, want time.Duration, wantJudged bool) {
+		t.Helper()
+		wait.For(t, n.id+" to find the others ahead by "+want.String(), func() bool {
+			_, known := n.gossip.ClockOffset()
+			ahead, isJudged := n.gossip.JudgeClock()
+			return known == 4 && isJudged == wantJudged && (ahead-want).Abs() < 2*time.Second
+		})
+	}
+	clocks["GAU"].set(-3 * time.Minute)
+	clocks["SAT"].set(-3 * time.Minute)
+	for _, n := range all {
+		awaitVerdict(n, 0, false)
+	}
+	clocks["SAT"].set(-time.Hour) // three clocks prove this one slow
+	awaitVerdict(all[3], 57*time.Minute, true)
+	awaitVerdict(all[0], 0, false)
+	clocks["GAU"].set(0)
+	awaitVerdict(all[3], time.Hour, true)
+	awaitVerdict(all[0], 0, true)
+}
+
 // Messages that were long on their way, or signed long before, as released nodes
 // send them, make no clock wrong; not even while nobody can be asked.
 func TestOldMessagesAreNoWrongClock(t *testing.T) {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -155,31 +154,6 @@ func (g *Gossip) Peers() []Peer {
 // Changed returns a channel that receives a value after a member's reachability or its entry in the directory of balai
 // has changed. Several changes may give only one value, so the receiver calls Peers or Directory for the current state.
 func (g *Gossip) Changed() <-chan struct{} { return g.view.wake }
-
-// ClockOffset returns how far the median of the voters' wall clocks is ahead of this node's clock, and how many clocks are
-// known. This node's own clock counts if it is a voter. With three or more clocks, a single wrong one cannot decide the result.
-func (g *Gossip) ClockOffset() (ahead time.Duration, clocks int) {
-	var offsets []time.Duration
-	for _, m := range g.conf.Endpoint.Registry().Peers() {
-		if !m.Voter {
-			continue
-		}
-		if m.ID == g.self {
-			offsets = append(offsets, 0)
-		} else if p := g.view.peer(m.ID); p.ClockKnown {
-			offsets = append(offsets, p.Clock)
-		}
-	}
-	if len(offsets) == 0 {
-		return 0, 0
-	}
-	slices.Sort(offsets)
-	mid := len(offsets) / 2
-	if len(offsets)%2 == 1 {
-		return offsets[mid], len(offsets)
-	}
-	return (offsets[mid-1] + offsets[mid]) / 2, len(offsets)
-}
 
 // Publish signs body as this node's entry in the directory of balai, and sends it to the other members, where it replaces the
 // previous entry. body may have at most MaxStatement bytes.

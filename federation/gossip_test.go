@@ -288,7 +288,7 @@ func testClockIsTheMedianOfVoters(t *testing.T) {
 			return n == clocks && (got-want).Abs() <= 2*time.Second
 		}
 	}
-	wait.For(t, "the median of 0, 90, 80 and one liar", near(40*time.Second, 4))
+	wait.For(t, "no offset, because two clocks are on each side", near(0, 4))
 	all[0].knows(t, all[:3])
 	wait.For(t, "the median of 0, 90 and 80", near(80*time.Second, 3))
 	if err := all[0].reg.Set(nil); err != nil {

@@ -52,7 +52,7 @@ var timeChecks = []check{
 			judged := f.Clock != nil && f.Clock.Known // then the one that is wrong says so itself
 			return observationIf(!judged && (p.Voter || f.Group.Votes) && !p.Silent(f) && p.Clock.Abs() >= signInSkew,
 				fmt.Sprintf("The clocks here and at %s differ", p.Code),
-				fmt.Sprintf("by %s, and no third voter tells which is right", span(p.Clock)))
+				fmt.Sprintf("by %s, and no majority of the voters tells which is right", span(p.Clock)))
 		}),
 	},
 	{

@@ -196,15 +196,14 @@ func (rt *FederationRuntime) askClock(ctx context.Context, id string) (time.Time
 	return at.Wall, err
 }
 
-// ClockSkew is how far this node's clock is from the median of the voters'. Three
-// clocks are needed, so that a single liar moves nothing.
+// ClockSkew is how far this node's clock is ahead of the median of the voters', and whether enough of them agree to judge that.
 func (rt *FederationRuntime) ClockSkew() (time.Duration, bool) {
 	gossip := rt.gossip.Load()
 	if gossip == nil {
 		return 0, false
 	}
-	ahead, clocks := gossip.ClockOffset()
-	return -ahead, clocks >= 3
+	ahead, isJudged := gossip.JudgeClock()
+	return -ahead, isJudged
 }
 
 // ClockIsOff reports whether this node's clock is so far from the others that a date
