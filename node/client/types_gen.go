@@ -2368,6 +2368,7 @@ type Effect struct {
 	Silent    []string `json:"silent,omitempty"`    // Voters after it that this node does not hear now
 	Cases     int      `json:"cases,omitempty"`     // Cases in the ledger that the balai answers for
 	Handoffs  int      `json:"handoffs,omitempty"`  // Handoffs with it that are not over
+	Risk      string   `json:"risk,omitempty"`      // The ledger may stand still; serasi restore recovers it
 	Needless  bool     `json:"needless,omitempty"`  // switch: the federation began with this version or a later one
 	Unchecked []string `json:"unchecked,omitempty"` // switch: members that did not confirm a release that can follow
 }
@@ -2869,6 +2870,7 @@ type Following struct {
 	Elections  int         `json:"elections"`            // Within the last hour
 	StaleKey   bool        `json:"staleKey,omitempty"`   // The ledger here lists another signing key of this balai
 	Ahead      string      `json:"ahead,omitempty"`      // The member that has events which the running voters lack, while that prevents an election
+	Barred     []string    `json:"barred,omitempty"`     // Voters that left or were suspended or revoked, while a majority needs them
 	NextVoters []NextVoter `json:"nextVoters,omitempty"` // Who will join the voters, the earliest first
 }
 
@@ -4890,11 +4892,12 @@ type Membership struct {
 	Address   string      `json:"address"`   // Where the ledger says that others dial it
 	Advertise string      `json:"advertise"` // Where its settings say so
 	Keys      []MemberKey `json:"keys"`
-	Cases     int         `json:"cases"`    // Cases in the ledger that it answers for
-	Handoffs  int         `json:"handoffs"` // Handoffs with it that are not over
-	Waiting   int         `json:"waiting"`  // Commands that wait in its outbox
-	Files     int         `json:"files"`    // Cases that are open here
-	Stays     []string    `json:"stays"`    // Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can
+	Cases     int         `json:"cases"`            // Cases in the ledger that it answers for
+	Handoffs  int         `json:"handoffs"`         // Handoffs with it that are not over
+	Waiting   int         `json:"waiting"`          // Commands that wait in its outbox
+	Files     int         `json:"files"`            // Cases that are open here
+	Stays     []string    `json:"stays"`            // Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, majority (the other voters would be none), version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can
+	Silent    []string    `json:"silent,omitempty"` // With majority among stays: the other voters that are not heard
 }
 
 // Memo is the schema Memo of the OpenAPI document.
@@ -6483,6 +6486,7 @@ type Realm struct {
 	Voters     []string     `json:"voters"`
 	Quorum     Quorum       `json:"quorum"`
 	Open       []OpenMotion `json:"open"`                 // Motions that officers have signed and that wait for more
+	Counted    []string     `json:"counted,omitempty"`    // Whose votes quorum counts: not a voter that is suspended or catching up
 	NextVoters []NextVoter  `json:"nextVoters,omitempty"` // Who will join the voters, the earliest first
 }
 

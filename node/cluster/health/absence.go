@@ -100,6 +100,9 @@ func (f Facts) expectedPeers() (count int) {
 // isPaused reports whether planned absences alone leave no majority of the voters.
 // A voter that has failed counts too while it would be off anyway.
 func (f Facts) isPaused() bool {
+	if len(f.neededBarred()) > 0 {
+		return false
+	}
 	excused := 0
 	for _, p := range f.Peers {
 		if off, _ := p.plan().stateAt(f.Now); p.Voter && (p.isExcused(f) || off != "" && p.seemsGone(f)) {

@@ -136,6 +136,7 @@ func (h *History) Examine(f Facts) Checkup {
 			Newest:    max(g.Event, g.Newest),
 			Elections: h.Elections(),
 			Ahead:     g.Ahead,
+			Barred:    f.neededBarred(),
 
 			NextVoters: g.NextVoters,
 		}

@@ -74,7 +74,7 @@ func (f Facts) majorityLost() bool {
 
 // spareVoters is how many more voters may fail before nothing is decided.
 func spareVoters(f Facts) (failed, left int) {
-	excused := 0
+	failed, excused := len(f.Group.Barred), 0
 	for _, p := range f.Peers {
 		if p.Voter && p.isExcused(f) {
 			excused++

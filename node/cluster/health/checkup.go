@@ -111,6 +111,8 @@ type Following struct {
 
 	Ahead domain.BalaiCode `json:"ahead,omitempty" doc:"The member that has events which the running voters lack, while that prevents an election"`
 
+	Barred []domain.BalaiCode `json:"barred,omitempty" doc:"Voters that left or were suspended or revoked, while a majority needs them"`
+
 	NextVoters []membership.NextVoter `json:"nextVoters,omitempty" doc:"Who will join the voters, the earliest first"`
 }
 

@@ -91,7 +91,7 @@ type Clock struct {
 	Ahead   time.Duration
 	Known   bool          // enough clocks were heard
 	Moved   time.Duration // by the test setting
-	Refuses bool          // so far off that the node neither leads nor stands for election
+	Refuses bool          // so far off that the node leads only if no other voter does
 }
 
 // Machine is the computer and the process.
@@ -211,6 +211,9 @@ type Group struct {
 	Unanswered bool // the last command for the leader got no answer
 
 	NextVoters []membership.NextVoter
+
+	// Barred are the other members that Raft counts among Voters, although they have left or were suspended or revoked.
+	Barred []domain.BalaiCode
 
 	ReplacesVoter bool // this instance is new, and the one before it still counts as a voter
 

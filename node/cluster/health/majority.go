@@ -11,6 +11,10 @@ import (
 const noMajorityWords = "There is no majority, because these voters are missing: %s. Phone them. " +
 	"If their servers are lost for good, run serasi restore on a server that is left."
 
+const barredMajorityWords = "There is no majority, because the ledger still needs the vote of %s, which has left, " +
+	"or was suspended or revoked. Phone the federation officers, and run serasi restore on a server that is left. " +
+	"After a suspension you can instead wait until it ends."
+
 // NoMajority is the sentence of every command and page while nothing can be decided. missing is Facts.MissingVoters.
 func NoMajority(missing string) string { return fmt.Sprintf(noMajorityWords, missing) }
 
@@ -25,8 +29,23 @@ func (p Peer) CountsAsReachable(f Facts) bool {
 	return !p.Silent(f) && !p.Astray(f) && !cannotElect
 }
 
+// neededBarred returns the barred voters if all other voters together are no majority. Switching servers on does not help then.
+func (f Facts) neededBarred() []domain.BalaiCode {
+	g := f.Group
+	if g == nil || !f.majorityLost() {
+		return nil
+	}
+	if 2*(g.Voters-len(g.Barred)) > g.Voters {
+		return nil
+	}
+	return g.Barred
+}
+
 // MissingVoters lists, with their phone numbers, the voters without which there is no majority. Otherwise it is empty.
 func (f Facts) MissingVoters() string {
+	if barred := f.neededBarred(); len(barred) > 0 {
+		return domain.JoinCodes(barred)
+	}
 	if len(f.Peers) == 0 || f.Group == nil || !f.majorityLost() {
 		return ""
 	}
@@ -53,6 +72,8 @@ func (f Facts) noMajority() string {
 	switch {
 	case missing == "":
 		return ""
+	case len(f.neededBarred()) > 0:
+		return fmt.Sprintf(barredMajorityWords, missing)
 	case deaf(f):
 		return fmt.Sprintf("Check the internet connection here first, because the other balai may be working. Seen from here, these voters are missing: %s. Phone them. Only if their servers are lost for good, run serasi restore on a server that is left.",
 			missing)
@@ -68,11 +89,23 @@ type MajorityNotice struct {
 	Missing   string // see Facts.MissingVoters; also during a planned pause
 	Words     string
 	IsOffline bool // this node hears nobody; to caseworkers that is an ordinary state
+	AreBarred bool // the missing voters have left, or were suspended or revoked
+}
+
+// Refusal is the notice as an error, or nil while there is a majority.
+func (n MajorityNotice) Refusal() error {
+	switch {
+	case n.Missing == "":
+		return nil
+	case n.AreBarred:
+		return domain.Unavailable.Because(barredMajorityWords, n.Missing)
+	}
+	return NoMajorityRefusal(n.Missing)
 }
 
 // MajorityNotice returns the notice for these facts.
 func (f Facts) MajorityNotice() MajorityNotice {
-	notice := MajorityNotice{Missing: f.MissingVoters()}
+	notice := MajorityNotice{Missing: f.MissingVoters(), AreBarred: len(f.neededBarred()) > 0}
 	if notice.Missing != "" && !f.isPaused() {
 		notice.Words, notice.IsOffline = f.noMajority(), deaf(f)
 	}

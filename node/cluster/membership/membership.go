@@ -57,7 +57,9 @@ type Membership struct {
 	Handoffs  int              `json:"handoffs" doc:"Handoffs with it that are not over"`
 	Waiting   int              `json:"waiting" doc:"Commands that wait in its outbox"`
 	Files     int              `json:"files" doc:"Cases that are open here"`
-	Stays     []string         `json:"stays" doc:"Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can"`
+	Stays     []string         `json:"stays" doc:"Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, majority (the other voters would be none), version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can"`
+
+	Silent []domain.BalaiCode `json:"silent,omitempty" doc:"With majority among stays: the other voters that are not heard"`
 }
 
 // A MemberKey is one of the keys of a node.
@@ -80,6 +82,8 @@ type Realm struct {
 	Voters   []domain.BalaiCode `json:"voters"`
 	Quorum   Quorum             `json:"quorum"`
 	Open     []OpenMotion       `json:"open" doc:"Motions that officers have signed and that wait for more"`
+
+	Counted []domain.BalaiCode `json:"counted,omitempty" doc:"Whose votes quorum counts: not a voter that is suspended or catching up"`
 
 	NextVoters []NextVoter `json:"nextVoters,omitempty" doc:"Who will join the voters, the earliest first"`
 }

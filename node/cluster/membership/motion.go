@@ -3,6 +3,7 @@ package membership
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"strings"
 	"time"
 
@@ -66,8 +67,42 @@ type Effect struct {
 	Cases    int                `json:"cases,omitempty" doc:"Cases in the ledger that the balai answers for"`
 	Handoffs int                `json:"handoffs,omitempty" doc:"Handoffs with it that are not over"`
 
+	Risk Risk `json:"risk,omitempty" enum:"no-majority,stops,needs-member" doc:"The ledger may stand still; serasi restore recovers it"`
+
 	Needless  bool               `json:"needless,omitempty" doc:"switch: the federation began with this version or a later one"`
 	Unchecked []domain.BalaiCode `json:"unchecked,omitempty" doc:"switch: members that did not confirm a release that can follow"`
+}
+
+// A Risk says how a motion can leave the ledger without a majority. The empty one says that it does not.
+type Risk string
+
+// The risks.
+const (
+	RiskNoMajority  Risk = "no-majority"  // there is none now, so nothing can be decided
+	RiskStops       Risk = "stops"        // the voters that are heard are none afterwards
+	RiskNeedsMember Risk = "needs-member" // it is decided only if the node of the member concerned takes part
+)
+
+// Warning says the motion's risk and what to do about it, in English. It is empty if there is none.
+func (m Motion) Warning() string {
+	if m.Effect == nil {
+		return ""
+	}
+	switch e := m.Effect; {
+	case e.Risk == RiskNoMajority:
+		return "There is no majority now, so this cannot be decided. Have the missing voters switched on. " +
+			"If that is not possible, run serasi restore on a server that is left, and then repeat this decision."
+	case e.Risk == RiskNeedsMember:
+		return fmt.Sprintf("This is decided only if the node of %s takes part, because the other voters are no majority yet. "+
+			"If it does not, run serasi restore on another server, and then repeat this decision.", m.Code)
+	case e.Risk == RiskStops && len(e.Silent) > 0:
+		return fmt.Sprintf("Afterwards the voters that are heard are no majority, and the ledger stands still. Have %s switched on. "+
+			"If that is not possible, run serasi restore on a server that is left.", domain.JoinCodes(e.Silent))
+	case e.Risk == RiskStops:
+		return "Afterwards too few voters are left, and the ledger stands still. First name other voters with serasi voters. " +
+			"If this cannot wait, run serasi restore on another server afterwards."
+	}
+	return ""
 }
 
 // A Quorum is who must be there for the ledger to go on.

@@ -18,6 +18,10 @@ import (
 
 // AddFacts adds the node's part in the ledger, and what it knows of the others.
 func (rt *FederationRuntime) AddFacts(handoffs handoff.Status, f *health.Facts) {
+	rt.addFacts(handoffs, f)
+}
+
+func (rt *FederationRuntime) addFacts(handoffs handoff.Status, f *health.Facts) voteCount {
 	st := rt.ledger.Status()
 	f.Disk.AppendP99, f.Disk.Hanging = st.Fsync.P99, max(f.Disk.Hanging, st.Hanging)
 	ahead, known := rt.ClockSkew()
@@ -95,12 +99,16 @@ func (rt *FederationRuntime) AddFacts(handoffs handoff.Status, f *health.Facts) 
 		f.Peers = append(f.Peers, x)
 	}
 	g.Keyless = rt.hasStaleKey()
-	rt.countVoters(st, f)
+	rt.addPhones(f)
+	votes := rt.countVotes(st, *f)
+	quorum := votes.quorum()
+	g.Voters, g.Reachable, g.Barred = quorum.Voters, quorum.Heard, votes.barred
 	f.Voting = rt.voting.facts()
 	// Until the ledger lists this incarnation, the members refuse it and would still obey the old machine.
 	if rt.id.Renew && !g.Keyless && g.Halted == "" && !rt.ledger.IsCurrent(rt.id.Code, rt.id.Raft) {
 		g.Restoring = true
 	}
+	return votes
 }
 
 // peerAbstains reports whether p was restored without any event, or says that it gives no vote.
@@ -159,45 +167,13 @@ func (rt *FederationRuntime) hasStaleKey() (stale bool) {
 	return !bytes.Equal(self.SignKey(), id.PublicKey())
 }
 
-// countVoters counts the voters and the reachable ones by the rule of the health
-// checks. It adds the telephone number of each balai that people may have to call.
-func (rt *FederationRuntime) countVoters(st replication.Status, f *health.Facts) {
-	if st.RaftVoter {
-		f.Group.Voters, f.Group.Reachable = 1, 1
-	} else if f.Group.ReplacesVoter {
-		f.Group.Voters = 1
-	}
-	for i := range f.Peers {
-		p := &f.Peers[i]
+// addPhones adds the telephone number of each balai that people may have to call.
+func (rt *FederationRuntime) addPhones(f *health.Facts) {
+	for i, p := range f.Peers {
 		if p.MayBeCalled(*f) {
-			p.Phone = rt.deps.Directory.Phone(p.Code)
-		}
-		if p.Voter {
-			f.Group.Voters++
-			if p.CountsAsReachable(*f) {
-				f.Group.Reachable++
-			}
+			f.Peers[i].Phone = rt.deps.Directory.Phone(p.Code)
 		}
 	}
-}
-
-// countedAsReachable are the members that the health checks count, so that a quorum agrees with the status.
-// Gossip alone would not do: it still lists a lost voter as connected after the checks have found it silent.
-func (rt *FederationRuntime) countedAsReachable() map[ledger.NodeID]bool {
-	f := health.Facts{
-		Balai:   rt.id.Balai(),
-		Now:     rt.clock(),
-		Local:   rt.cfg.Profile == replication.LAN,
-		Silence: rt.cfg.Tuning.Silence,
-		Clock:   &health.Clock{},
-		Disk:    &health.Disk{},
-	}
-	rt.AddFacts(handoff.Status{}, &f)
-	all := map[ledger.NodeID]bool{rt.id.Code: !f.Group.ReplacesVoter}
-	for _, p := range f.Peers {
-		all[ledger.NodeID(p.Code)] = p.CountsAsReachable(f)
-	}
-	return all
 }
 
 // missedBy says who misses a voter, and for how long: the leader, which hears all

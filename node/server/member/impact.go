@@ -1,6 +1,7 @@
 package member
 
 import (
+	"errors"
 	"slices"
 
 	"serasi/node/cluster/membership"
@@ -8,33 +9,102 @@ import (
 	"serasi/replication/ledger"
 )
 
+// An outlook is what the voters can do if a matter is decided.
+type outlook struct {
+	voteCount                    // as it is now
+	next      []domain.BalaiCode // the voters afterwards
+	risk      membership.Risk
+}
+
+// outlookOf is the one place that judges whether a decision leaves the ledger a majority.
+// It reads the ledger, so it must not be called inside a view of it.
+func (rt *FederationRuntime) outlookOf(act ledger.Act, x membership.Matter) outlook {
+	o := outlook{voteCount: rt.votesNow()}
+	o.next = o.voters
+	stops, needsMember := false, false
+	switch {
+	case act == ledger.Seat && x.Terms != nil:
+		o.next = slices.Compact(slices.Sorted(slices.Values(x.Terms.Voters)))
+		stops = !isMajority(o.quorumOf(o.next))
+	case slices.Contains(unseatingActs, act):
+		without := rt.ledger.OutlookWithout(ledger.NodeID(x.Code), o.isHeard)
+		o.next = nil
+		for _, code := range without.Remaining {
+			o.next = append(o.next, domain.BalaiCode(code))
+		}
+		stops, needsMember = without.Stops, without.NeedsMember
+	}
+	switch {
+	case !isMajority(o.quorum()):
+		o.risk = membership.RiskNoMajority
+	case stops:
+		o.risk = membership.RiskStops
+	case needsMember:
+		o.risk = membership.RiskNeedsMember
+	}
+	return o
+}
+
+// unseatingActs take the vote of the member that they are about. A balai that is admitted again gets it back only later.
+var unseatingActs = []ledger.Act{ledger.Leave, ledger.Succeed, ledger.Suspend, ledger.Revoke, ledger.Activate}
+
+func isMajority(q membership.Quorum) bool { return q.Heard >= q.Needed }
+
+// stops reports whether the ledger would be without a majority afterwards.
+func (o outlook) stops() bool {
+	return o.risk == membership.RiskNoMajority || o.risk == membership.RiskStops
+}
+
+// leavesNoVoter reports whether the member concerned has the only vote that counts.
+func (o outlook) leavesNoVoter() bool { return o.risk == membership.RiskStops && len(o.next) == 0 }
+
+// errVoteNeeded is part of the error of a leave or merger that would stop the ledger.
+var errVoteNeeded = errors.New("the other voters are no majority")
+
+var errOnlyVoter = domain.Conflict.Because("this balai is the only voter: the ledger would end with it; " +
+	"have the federation officers name other voters first, with serasi voters")
+
+// checkMayGo refuses a leave or a merger that would stop the ledger. Unlike a suspension or a revocation, both can wait.
+func (o outlook) checkMayGo() error {
+	switch {
+	case o.leavesNoVoter():
+		return errors.Join(errOnlyVoter, errVoteNeeded)
+	case o.stops():
+		return voteNeeded(o.silentOf(o.next))
+	}
+	return nil
+}
+
+// voteNeeded is the refusal while the other voters are no majority. silent are those of them that are not heard.
+func voteNeeded(silent []domain.BalaiCode) error {
+	refused := domain.Unavailable.Because("the voters have no majority now; serasi doctor says what to do")
+	if len(silent) > 0 {
+		refused = domain.Unavailable.Because("the other voters would be no majority without this balai; have %s switched on, "+
+			"or have the federation officers name other voters with serasi voters", domain.JoinCodes(silent))
+	}
+	return errors.Join(refused, errVoteNeeded)
+}
+
 // effectOf works out what would follow if the officers decided a matter.
-func effectOf(v ledger.View, act ledger.Act, x membership.Matter, heard map[ledger.NodeID]bool) *membership.Effect {
-	now := votersOf(v)
-	next := now
-	switch act {
-	case ledger.Seat:
-		next = slices.Clone(x.Terms.Voters)
-		slices.Sort(next)
-		next = slices.Compact(next)
-	case ledger.Revoke, ledger.Succeed, ledger.Activate: // a returning balai gets its vote back only as the group grows
-		next = slices.DeleteFunc(slices.Clone(now), func(c domain.BalaiCode) bool { return c == x.Code })
-	}
+func effectOf(v ledger.View, act ledger.Act, x membership.Matter, o outlook) *membership.Effect {
 	state, _ := v.Realm()
-	e := &membership.Effect{Seats: int(state.Seats), Before: quorumOf(now, heard), After: quorumOf(next, heard)}
-	if act == ledger.Seat && v.ChoiceWouldLimit(len(next)) {
-		e.Seats = len(next)
+	e := &membership.Effect{
+		Seats:  int(state.Seats),
+		Before: o.quorum(),
+		After:  o.quorumOf(o.next),
+		Silent: o.silentOf(o.next),
+		Risk:   o.risk,
 	}
-	for _, code := range next {
-		if !slices.Contains(now, code) {
+	if act == ledger.Seat && v.ChoiceWouldLimit(len(o.next)) {
+		e.Seats = len(o.next)
+	}
+	for _, code := range o.next {
+		if !slices.Contains(o.voters, code) {
 			e.Gain = append(e.Gain, code)
 		}
-		if !heard[ledger.NodeID(code)] {
-			e.Silent = append(e.Silent, code)
-		}
 	}
-	for _, code := range now {
-		if !slices.Contains(next, code) {
+	for _, code := range o.voters {
+		if !slices.Contains(o.next, code) {
 			e.Lose = append(e.Lose, code)
 		}
 	}
@@ -42,17 +112,6 @@ func effectOf(v ledger.View, act ledger.Act, x membership.Matter, heard map[ledg
 		e.Cases, e.Handoffs = countHeld(v, ledger.NodeID(x.Code))
 	}
 	return e
-}
-
-func quorumOf(voters []domain.BalaiCode, heard map[ledger.NodeID]bool) membership.Quorum {
-	q := membership.Quorum{Voters: len(voters), Needed: len(voters)/2 + 1}
-	for _, code := range voters {
-		if heard[ledger.NodeID(code)] {
-			q.Heard++
-		}
-	}
-	q.Bears = max(0, q.Heard-q.Needed)
-	return q
 }
 
 func votersOf(v ledger.View) (codes []domain.BalaiCode) {

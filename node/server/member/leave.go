@@ -54,6 +54,7 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 	for _, kind := range work {
 		unfinished = append(unfinished, string(kind))
 	}
+	after := rt.outlookOf(ledger.Leave, membership.Matter{Code: id.Balai()})
 	err = rt.ledger.View(func(v ledger.View) error {
 		state, _ := v.Realm()
 		m, known := v.Member(id.Code)
@@ -72,7 +73,7 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 			{m.Successor != "" && states[domain.Closed] > 0, "archive"},
 			{out.Handoffs > 0, "handoffs"},
 			{out.Waiting > 0, "outbox"},
-			{soleVoter(v, m), "voter"},
+			{soleVoter(v, m) || after.leavesNoVoter(), "voter"},
 			{state.Version < ledger.MinVersion(ledger.Leave, ledger.OfMember), "version"},
 		} {
 			if why.is {
@@ -82,6 +83,10 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 		return nil
 	})
 	out.Stays = append(out.Stays, unfinished...)
+	lacksMajority := after.stops() && !slices.Contains(out.Stays, "voter")
+	if lacksMajority && out.Standing != ledger.Left.String() {
+		out.Stays, out.Silent = append(out.Stays, "majority"), after.silentOf(after.next)
+	}
 	return out, err
 }
 
@@ -135,11 +140,10 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 	if err := m.record(ctx, by, "leave"); err != nil {
 		return out, err
 	}
-	leader := string(c.ledger.Status().Leader)
-	welcome := leader != "" && !c.endpoint.RejectsOurKey(leader)
+	welcoming := c.votersThatAcceptUs()
 	err = c.announce(ctx, m.id.Code, ledger.Leave, &ledger.LeaveBody{})
-	// The leader cuts off whoever has left, sometimes before its answer is on the line.
-	cutOff := errors.Is(err, domain.Unavailable) && welcome && c.endpoint.RejectsOurKey(leader)
+	// The leader cuts off whoever has left, sometimes before its answer is on the line. Any voter may lead by then.
+	cutOff := errors.Is(err, domain.Unavailable) && slices.ContainsFunc(welcoming, c.endpoint.RejectsOurKey)
 	if err != nil && !cutOff {
 		return out, err
 	}
@@ -149,6 +153,7 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 	}
 	out, err = c.membership()
 	out.Standing, out.Voter = ledger.Left.String(), false // the ledger here may never hear it
+	out.Stays, out.Silent = nil, nil
 	return out, err
 }
 
@@ -188,7 +193,9 @@ func checkMayLeave(out membership.Membership) error {
 	case len(out.Stays) > 0 && out.Stays[0] == "archive":
 		return domain.Conflict.Because("closed cases have not moved to the successor yet; see the page /penggabungan")
 	case len(out.Stays) > 0 && out.Stays[0] == "voter":
-		return domain.Conflict.Because("this balai is the only voter: the ledger would end with it")
+		return errOnlyVoter
+	case len(out.Stays) > 0 && out.Stays[0] == "majority":
+		return voteNeeded(out.Silent)
 	case len(out.Stays) > 0 && out.Stays[0] == "version":
 		return refusal(ledger.NotInForce)
 	case len(out.Stays) > 0 && slices.Contains(table.Works, table.Work(out.Stays[0])):

@@ -46,13 +46,15 @@ func (missing noMajority) forNewcomer() string {
 	}
 }
 
-// missingVoters is empty as soon as there is a leader, which the last examination may not have seen yet.
-func missingVoters(c *FederationRuntime) noMajority {
-	if c.deps.Majority == nil || c.ledger.Status().Leader != "" {
-		return ""
+// majorityNotice is empty as soon as there is a leader, which the last examination may not have seen yet.
+func (rt *FederationRuntime) majorityNotice() health.MajorityNotice {
+	if rt.deps.Majority == nil || rt.ledger.Status().Leader != "" {
+		return health.MajorityNotice{}
 	}
-	return noMajority(c.deps.Majority().Missing)
+	return rt.deps.Majority()
 }
+
+func missingVoters(c *FederationRuntime) noMajority { return noMajority(c.majorityNotice().Missing) }
 
 // missingAtInviter returns the voters that the inviter's answer names, or "" if it is another error.
 func missingAtInviter(err error) noMajority {

@@ -111,7 +111,7 @@ func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
 // carryOut proposes what officers have decided, if enough of them have.
 func (m *Member) carryOut(ctx context.Context, was motion) (membership.Decision, error) {
 	x, err := m.prepare(ctx, was.matter)
-	if errors.Is(err, errCannotFollow) {
+	if errors.Is(err, errCannotFollow) || errors.Is(err, errVoteNeeded) {
 		return membership.Decision{}, err
 	}
 	if err != nil || x.Motion != was.Motion { // another node was quicker
@@ -171,7 +171,7 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 		})
 	}
 	out.matter = matter
-	heard, counted := c.reachable(), c.countedAsReachable()
+	heard, after := c.reachable(), c.outlookOf(act, matter)
 	err = c.checkMembers(func(v ledger.View) error {
 		state, _ := v.Realm()
 		out.need = int(state.K)
@@ -196,8 +196,11 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 		}
 		out.Motion = v.MotionFor(act, subject, ledger.ContentOf(out.body))
 		out.have = v.Approvals(out.Motion)
-		out.effect = effectOf(v, act, out.matter, counted)
+		out.effect = effectOf(v, act, out.matter, after)
 		out.effect.Needless = out.needless
+		if act == ledger.Succeed {
+			return after.checkMayGo()
+		}
 		return nil
 	})
 	if err != nil || act != ledger.Switch || out.needless {
@@ -225,7 +228,8 @@ func (x *motion) aboutMember(v ledger.View, act ledger.Act) error {
 	case member.Docket.IsZero() || member.Standing.Out():
 		return domain.Conflict.Because("%s is %s", x.matter.Code, member.Standing)
 	case act == ledger.Revoke && soleVoter(v, member):
-		return domain.Conflict.Because("this balai is the only voter: the ledger would end with it")
+		return domain.Conflict.Because("this balai is the only voter: the ledger would end with it; name other voters first, " +
+			"with serasi voters. If its server is lost or stolen, run serasi restore at another balai, and revoke it then")
 	case act == ledger.Suspend:
 		x.need = min(2, x.need)
 	}
@@ -309,7 +313,7 @@ func succeedable(v ledger.View, code, heir ledger.NodeID) error {
 	case !known || m.Standing != ledger.Active:
 		return domain.Conflict.Because("%s is no active member", code)
 	case soleVoter(v, m):
-		return domain.Conflict.Because("this balai is the only voter: the ledger would end with it")
+		return errOnlyVoter
 	}
 	if m, known := v.Member(heir); !known || m.Standing != ledger.Active {
 		return domain.JoinFieldErrors(domain.FieldError{Field: "successor", Words: "is no active member"})

@@ -72,17 +72,20 @@ const proposeTimeout = 20 * time.Second
 
 // sendUntilAnswered sends the same bytes until the ledger has answered for good.
 func (rt *FederationRuntime) sendUntilAnswered(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
-	if missing := missingVoters(rt); missing != "" {
-		return ledger.Result{}, missing.refusal()
+	if err := rt.majorityNotice().Refusal(); err != nil {
+		return ledger.Result{}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
-	for wait := 100 * time.Millisecond; ; wait = min(2*wait, 2*time.Second) {
+	const longestPause = 2 * time.Second
+	for wait := 100 * time.Millisecond; ; wait = min(2*wait, longestPause) {
 		res, err := rt.ledger.Propose(ctx, p)
 		if err == nil && res.Refused == ledger.NotRefused {
 			return res, rt.awaitEvent(ctx, res.Event)
 		}
-		if err == nil && res.Refused.Final() {
+		// The leader may take a moment to hear a voter that has just come back. Beyond that, only a person can help.
+		staysNeeded := res.Refused == ledger.StillNeeded && wait == longestPause
+		if err == nil && (res.Refused.Final() || staysNeeded) {
 			return res, nil
 		}
 		if errors.Is(err, replication.ErrLeap) {
@@ -135,7 +138,8 @@ func refusal(r ledger.Reason) error {
 	case ledger.TooFewOfficers:
 		return domain.Forbidden.Because("too few federation officers have signed")
 	case ledger.StillNeeded:
-		return domain.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
+		return domain.Conflict.Because("the ledger still needs this balai: it answers for cases or handoffs, or the other voters " +
+			"that follow the leader are no majority; hand the cases on, and have all voters switched on")
 	case ledger.NotInForce:
 		return domain.Conflict.Because("the federation does not know this yet: the officers first put version %d in force", ledger.Version)
 	case ledger.NoSuch:

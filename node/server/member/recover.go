@@ -102,7 +102,7 @@ func recoverLedger(ctx context.Context, f *datadir.Folder, approvals []ledger.Ap
 		})
 		return &signed, err
 	})
-	if err != nil && approvals != nil && len(r.Members) > 0 && errors.Is(err, replication.ErrRefused) {
+	if err != nil && approvals != nil && r.Need > 0 && errors.Is(err, replication.ErrRefused) {
 		err = errors.Join(domain.Forbidden.Because("the signatures are not those of %d officers on this recovery", r.Need), err)
 	}
 	if err == nil && approvals != nil {
@@ -164,27 +164,24 @@ func survey(
 		}
 		return true
 	})
-	if r.Members, err = pingMembers(ctx, f, v.Members()); err != nil {
+	if r.Members, err = pingMembers(ctx, f, v.Members(), at.Voters); err != nil {
 		return r, nil, err
 	}
-	return r, body, checkRecovery(r, self.Voter, at.Abstains)
+	return r, body, checkRecovery(r, len(at.Voters), slices.Contains(at.Voters, f.ID.Code) && !at.Abstains)
 }
 
-// checkRecovery refuses a recovery that is not needed, or not here.
-func checkRecovery(r Recovery, votes, abstains bool) error {
-	voters, there := 0, 0
-	count := func(voter, answers bool) {
-		if voter {
-			voters++
-			if answers {
-				there++
-			}
-		}
+// checkRecovery refuses a recovery that is not needed, or not here. voters is how many Raft counts, which may
+// include a member that has left or was revoked. givesVote is about this node.
+func checkRecovery(r Recovery, voters int, givesVote bool) error {
+	there := 0
+	if givesVote {
+		there++
 	}
-	count(votes, !abstains)
 	var others []string
 	for _, m := range r.Members {
-		count(m.Voter, m.Answers && !m.Abstains)
+		if m.Voter && m.Answers && !m.Abstains {
+			there++
+		}
 		if m.Voter && m.Answers {
 			others = append(others, m.Code)
 		}
@@ -193,8 +190,8 @@ func checkRecovery(r Recovery, votes, abstains bool) error {
 				m.Code, m.Event, m.Entry, m.Term, r.Event, r.Last, r.Term)
 		}
 	}
-	// Raft refuses a candidate that a voter's own configuration lacks, so one that has missed a change of voters may
-	// complete a majority on paper only. Stopping the others loses nothing, because none of them is ahead.
+	// A voter of release 1.1 refuses a candidate that its own configuration lacks. If it has missed a change of voters, a majority
+	// may answer and still elect nobody. Stopping the others loses nothing, because none of them is ahead.
 	if 2*there > voters && len(others) > 0 {
 		return domain.Conflict.Because("%d of %d voters are there, which is a majority: start this node, nothing needs to be recovered. If it has run and they still elect no leader, have the nodes of %s stopped, run serasi restore here, and treat them as lost",
 			there, voters, strings.Join(others, ", "))
@@ -215,15 +212,17 @@ func (m Survivor) aheadOf(r Recovery) bool {
 }
 
 // pingMembers asks every other member where it stands, all at once.
-func pingMembers(ctx context.Context, f *datadir.Folder, members []ledger.Member) (all []Survivor, err error) {
+func pingMembers(ctx context.Context, f *datadir.Folder, members []ledger.Member, voters []ledger.NodeID) (all []Survivor, err error) {
 	registry := link.NewRegistry()
 	var peers []link.Peer
 	for _, m := range members {
 		if p, known := peerOf(m); known {
 			peers = append(peers, p)
 		}
-		if m.Code != f.ID.Code && (m.Standing == ledger.Active || m.Standing == ledger.Suspended) {
-			all = append(all, Survivor{Code: string(m.Code), Voter: m.Voter, Address: m.Addr})
+		votes := slices.Contains(voters, m.Code)
+		isSurvivor := m.Standing == ledger.Active || m.Standing == ledger.Suspended || m.Standing == ledger.Merged && votes
+		if m.Code != f.ID.Code && isSurvivor {
+			all = append(all, Survivor{Code: string(m.Code), Voter: votes, Address: m.Addr})
 		}
 	}
 	if err := registry.Set(peers); err != nil {

@@ -24,7 +24,7 @@ func TestWhichSurvivorGoesFirst(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			tt.other.Answers = true
 			here.Members = []Survivor{tt.other, {Voter: true}, {Voter: true}}
-			if err := checkRecovery(here, true, false); (err != nil) != tt.beyond {
+			if err := checkRecovery(here, 3, true); (err != nil) != tt.beyond {
 				t.Errorf("recover here: %v", err)
 			}
 		})
@@ -40,15 +40,15 @@ func TestARecoveryBesideAMajorityNamesTheVotersToStop(t *testing.T) {
 		{Code: "PLU", Voter: true},
 		{Code: "TMG", Answers: true, Term: 2, Entry: 9},
 	}}
-	if err := checkRecovery(r, true, false); !strings.Contains(fmt.Sprint(err), "recover there") {
+	if err := checkRecovery(r, 5, true); !strings.Contains(fmt.Sprint(err), "recover there") {
 		t.Errorf("beside a longer log: %v", err)
 	}
 	r.Last = 21
-	if err := checkRecovery(r, true, false); !strings.Contains(fmt.Sprint(err), "nodes of GWA, MGL stopped") {
+	if err := checkRecovery(r, 5, true); !strings.Contains(fmt.Sprint(err), "nodes of GWA, MGL stopped") {
 		t.Errorf("at the longest log: %v", err)
 	}
 	r.Members[0].Answers, r.Members[2].Answers = false, false
-	if err := checkRecovery(r, true, false); err != nil {
+	if err := checkRecovery(r, 5, true); err != nil {
 		t.Errorf("after they were stopped: %v", err)
 	}
 }

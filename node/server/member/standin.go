@@ -51,16 +51,14 @@ func (rt *FederationRuntime) standInFor(code string, self link.Key) *rpc.StandIn
 
 // checkMajorityWithout says what to do first if the other voters cannot decide without a balai.
 func (rt *FederationRuntime) checkMajorityWithout(code domain.BalaiCode) error {
-	return rt.ledger.View(func(v ledger.View) error {
-		voters := votersOf(v)
-		if !slices.Contains(voters, code) || 2*(len(voters)-1) > len(voters) {
-			return nil
-		}
-		if missing := missingVoters(rt); missing != "" {
-			return missing.refusal()
-		}
-		return noMajority(code).refusal()
-	})
+	voters := rt.votesNow().voters
+	if !slices.Contains(voters, code) || 2*(len(voters)-1) > len(voters) {
+		return nil
+	}
+	if err := rt.majorityNotice().Refusal(); err != nil {
+		return err
+	}
+	return noMajority(code).refusal()
 }
 
 // deferInvitation saves an invitation for proposeDeferred.

@@ -102,7 +102,7 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 	if err != nil {
 		return out, err
 	}
-	heard, next := c.countedAsReachable(), c.nextVoters(c.healthOfOthers())
+	votes, next := c.votesNow(), c.nextVoters(c.healthOfOthers())
 	err = c.ledger.View(func(v ledger.View) error {
 		state, _ := v.Realm()
 		out = membership.Realm{
@@ -114,7 +114,7 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 			Daily:   state.Daily,
 			Voters:  votersOf(v),
 		}
-		out.Quorum, out.NextVoters = quorumOf(out.Voters, heard), next
+		out.Counted, out.Quorum, out.NextVoters = votes.voters, votes.quorum(), next
 		for _, o := range state.Officers {
 			public := hex.EncodeToString(o)
 			out.Officers = append(out.Officers, membership.Officer{

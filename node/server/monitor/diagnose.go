@@ -70,7 +70,7 @@ func storedGroup(dir string) (g *health.Following) {
 		g = &health.Following{}
 		g.Event, _, _ = v.Head()
 		for _, m := range v.Members() {
-			if m.Voter {
+			if m.Voter && m.Standing.MayAct() { // Raft does not count a suspended voter
 				g.Voters++
 			}
 		}

@@ -60,7 +60,7 @@ func (c *FakeConsole) VerdictMotion(_ context.Context, _ domain.Actor, m members
 	if m.Code != "BKS" && m.Act != membership.SetBack {
 		return membership.Motion{}, domain.NotFound.Because("there is no such balai")
 	}
-	effect := &membership.Effect{Cases: 7, After: membership.Quorum{Voters: 2, Needed: 2, Heard: 1}}
+	effect := &membership.Effect{Cases: 7, After: membership.Quorum{Voters: 2, Needed: 2, Heard: 1}, Risk: membership.RiskStops}
 	return membership.Motion{Code: m.Code, Act: m.Act, Standing: "active", Have: c.signed, Need: 2, Effect: effect}, c.Err
 }
 

@@ -34,8 +34,8 @@ func verdictBody(v *pageRequest, f *ui.Form, x membership.Motion) templ.Componen
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if x.Effect.After.Heard < x.Effect.After.Needed {
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.T("verdict.still"), v.T("verdict.still.more")).Render(ctx, templ_7745c5c3_Buffer)
+		if warning := x.Warning(); warning != "" {
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Bad, v.T("verdict.still"), v.Say(warning)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -19,7 +19,7 @@ func TestVerdict(t *testing.T) {
 		t.Errorf("the list leads nowhere: %s", a.HTML)
 	}
 	for act, says := range map[string]string{"": "72 jam", "?putusan=revoke": "undangan baru"} {
-		if a := w.Get("/anggota/BKS" + act); !a.Has(says) || !a.Has("0 dari 2") || !a.Has("Catatan antarbalai akan terhenti") {
+		if a := w.Get("/anggota/BKS" + act); !a.Has(says) || !a.Has("0 dari 2") || !a.Has("dapat terhenti") || !a.Has("serasi restore") {
 			t.Errorf("%q: %s", act, a.HTML)
 		}
 	}

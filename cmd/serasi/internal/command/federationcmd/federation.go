@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,7 +42,7 @@ func (a Commands) showFederation(r client.Realm, err error) error {
 		a.T("Versi berlaku", "Version in force"), fmt.Sprintf(a.T("%d; program ini mengenal sampai %d", "%d; this program knows up to %d"), r.Version, r.Knows),
 		a.T("Petugas", "Officers"), fmt.Sprintf(a.T("%d dari %d memutuskan", "%d of %d decide"), r.K, len(r.Officers)),
 		a.T("Kode verifikasi dewan", "Council fingerprint"), councilOfRealm(r).Fingerprint(),
-		a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Jumlah server inti", "Seats"), format.Number(r.Seats),
+		a.T("Server inti", "Voters"), a.votersWords(r), a.T("Jumlah server inti", "Seats"), format.Number(r.Seats),
 		a.T("Mayoritas", "Majority"), fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d",
 			"%d of %d must be there; %d heard, %d may be lost"), r.Quorum.Needed, r.Quorum.Voters, r.Quorum.Heard, r.Quorum.Bears))
 	if err != nil || a.Output == "json" {
@@ -110,9 +111,17 @@ func (a Commands) showVoters(ctx context.Context, c *client.Client, _ []string) 
 		client.Quorum
 		NextVoters []client.NextVoter `json:"nextVoters,omitempty"`
 	}{r.Quorum, r.NextVoters}
-	return a.Facts(answer, a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"),
+	return a.Facts(answer, a.T("Server inti", "Voters"), a.votersWords(r), a.T("Harus ada", "Must be there"),
 		format.Number(r.Quorum.Needed),
 		a.T("Terhubung", "Heard"), format.Number(r.Quorum.Heard), a.T("Boleh hilang", "May be lost"), format.Number(r.Quorum.Bears))
+}
+
+// votersWords lists the ledger's voters, and those that the majority is counted of if they are others.
+func (a Commands) votersWords(r client.Realm) string {
+	if len(r.Counted) == 0 || slices.Equal(r.Counted, r.Voters) {
+		return format.List(r.Voters)
+	}
+	return fmt.Sprintf(a.T("%s; yang dihitung sekarang: %s", "%s; counted now: %s"), format.List(r.Voters), format.List(r.Counted))
 }
 
 func (a Commands) SwitchCommand() *cobra.Command {

@@ -154,6 +154,7 @@ func (w *admission) updateRequest(ctx context.Context) error {
 	if w.motion.Bytes != nil {
 		a.Tell("%s", a.Paint(terminal.Amber, a.T("Permintaannya berubah; jawaban sebelumnya batal.", "The request has changed; earlier answers are void.")))
 	}
+	a.warnOfRisk(motion)
 	if err := a.writeRequest(request, w.requestFile); err != nil {
 		return err
 	}

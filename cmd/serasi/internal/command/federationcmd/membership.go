@@ -244,7 +244,7 @@ func (a Commands) LeaveCommand() *cobra.Command {
 			}
 			a.WarnOfPhones(cmd.Context(), c)
 			if len(m.Stays) > 0 {
-				return exit.New(a.T("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays))
+				return a.cannotLeave(m)
 			}
 			if dry {
 				a.Tell("%s", a.T("Dapat keluar. Tidak ada yang diubah.", "It can leave. Nothing was changed."))
@@ -266,9 +266,29 @@ func (a Commands) LeaveCommand() *cobra.Command {
 	return cmd
 }
 
-// reasonsToStay says what keeps a balai in the federation, and what to do about it.
-func (a Commands) reasonsToStay(why []string) string {
+// cannotLeave has the exit code of a missing majority if nothing else keeps the balai.
+func (a Commands) cannotLeave(m client.Membership) error {
+	message := a.T("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays, m.Silent)
+	if slices.Equal(m.Stays, []string{"majority"}) {
+		return &exit.Error{Code: exit.NoQuorum, Message: message}
+	}
+	return exit.New(message)
+}
+
+func (a Commands) majorityWords(silent []string) string {
+	if len(silent) == 0 {
+		return a.T("server inti sekarang tidak punya mayoritas (serasi doctor)", "the voters have no majority now (serasi doctor)")
+	}
+	return fmt.Sprintf(a.T(
+		"server inti lain tidak cukup untuk mayoritas: minta %s dinyalakan, atau admin pusat memilih server inti lain (serasi voters)",
+		"the other voters would be no majority: have %s switched on, or have the federation officers name other voters (serasi voters)"),
+		format.List(silent))
+}
+
+// reasonsToStay says what keeps a balai in the federation, and what to do about it. silent are the voters that are not heard.
+func (a Commands) reasonsToStay(why, silent []string) string {
 	words := map[string]string{
+		"majority": a.majorityWords(silent),
 		"cases":    a.T("balai ini memegang kasus (serasi handoff offer)", "it answers for cases (serasi handoff offer)"),
 		"files":    a.T("ada kasus terbuka di sini: serahkan atau akhiri (serasi case list --state open)", "cases are open here: hand them on or end them (serasi case list --state open)"),
 		"handoffs": a.T("ada rujukan yang belum selesai (serasi handoff list)", "handoffs are not over (serasi handoff list)"),
@@ -293,8 +313,9 @@ func (a Commands) reasonsToStay(why []string) string {
 		"trips": a.T("ada orang yang menunggu dalam daftar penjangkauan (serasi trip list)",
 			"people on the list of a trip still wait (serasi trip list)"),
 		"messages": a.T("ada pesan yang belum sampai ke balai lain", "messages have not reached another balai"),
-		"voter":    a.T("ini satu-satunya server inti (serasi voters)", "it is the only voter (serasi voters)"),
-		"version":  a.T("versi 2 belum berlaku (serasi switch 2)", "version 2 is not in force (serasi switch 2)"),
+		"voter": a.T("ini satu-satunya server inti: minta admin pusat memilih server inti lain (serasi voters)",
+			"it is the only voter: have the federation officers name other voters (serasi voters)"),
+		"version": a.T("versi 2 belum berlaku (serasi switch 2)", "version 2 is not in force (serasi switch 2)"),
 	}
 	var all []string
 	for _, w := range why {

@@ -214,7 +214,7 @@ func (s *submission) submitMotion(ctx context.Context, signed membership.Motion,
 	if err != nil {
 		return receipt{}, err
 	}
-	open, err := s.client.PrepareMotion(ctx, matter)
+	open, err := cli.Convert[membership.Motion](s.client.PrepareMotion(ctx, matter))
 	isOpen := err == nil && bytes.Equal(open.Bytes, signed.Bytes)
 	if !isOpen && isInForce(ctx, s.client, matter, signed.Content) {
 		return receipt{}, errInForce
@@ -232,6 +232,7 @@ func (s *submission) submitMotion(ctx context.Context, signed membership.Motion,
 	if !isOpen {
 		return receipt{}, errClosed
 	}
+	s.app.warnOfRisk(open) // voters may have gone off since the request was written
 	in := client.SignMotionInput{Act: matter.Act, Code: matter.Code, Terms: matter.Terms, Signature: client.Signature(signature)}
 	decision, err := s.client.SignMotion(ctx, in)
 	if err == nil && matter.Act == "switch" {

@@ -232,6 +232,7 @@ func (a Commands) submitSignature(ctx context.Context, c *client.Client, m membe
 
 // previewEffect shows what follows from a motion, as far as the node can tell.
 func (a Commands) previewEffect(m membership.Motion) {
+	defer a.warnOfRisk(m)
 	e := m.Effect
 	// For a newcomer only the fingerprint matters. With -o json only the decision is written.
 	if e == nil || m.Act == "activate" || a.Output == "json" {
@@ -248,12 +249,17 @@ func (a Commands) previewEffect(m membership.Motion) {
 			"If more balai join, the voters grow by themselves, to %d at most. To prevent that: serasi council --seats N")
 		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(words, e.Seats)))
 	}
-	if e.After.Heard < e.After.Needed {
-		a.Tell("%s", a.Paint(terminal.Red, a.T("Sesudah itu tidak ada mayoritas yang terhubung: sinkronisasi berhenti.",
-			"After it no majority is heard: the ledger stands still.")))
-	} else if e.After.Bears == 0 && e.Before.Bears > 0 {
+	losesLastSpare := e.After.Bears == 0 && e.Before.Bears > 0
+	if losesLastSpare && e.Risk == "" {
 		a.Tell("%s", a.Paint(terminal.Amber,
 			a.T("Sesudah itu satu server inti yang hilang menghentikan sinkronisasi.", "After it the loss of one voter stops the ledger.")))
+	}
+}
+
+// warnOfRisk says if a motion can leave the ledger without a majority.
+func (a Commands) warnOfRisk(m membership.Motion) {
+	if warning := m.Warning(); warning != "" {
+		a.Tell("%s", a.Paint(terminal.Red, format.Plain(a.Translate(warning))))
 	}
 }
 

@@ -147,6 +147,10 @@ func (g *guide) questionWords(q restoreplan.Question) (why, question string) {
 func (g *guide) decisionWords(q restoreplan.Question) (why, question string) {
 	switch q {
 	case restoreplan.VotersAreLost:
+		if group := g.checkup.Group; group != nil && len(group.Barred) > 0 { // no server is lost
+			return g.awaitedWords(restoreplan.Majority), g.T("Sudahkah admin pusat memutuskan untuk memulihkan catatan antarbalai?",
+				"Have the federation officers decided to recover the ledger?")
+		}
 		return g.awaitedWords(restoreplan.Majority), g.T("Sudahkah admin pusat memutuskan bahwa server itu hilang untuk selamanya?",
 			"Have the federation officers decided that those servers are lost for good?")
 	case restoreplan.RecoverAnyway:
