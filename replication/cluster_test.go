@@ -30,6 +30,8 @@ type cluster struct {
 	servers map[ledger.NodeID]*server // it has every code from the start, so that the nodes can read it
 	members []ledger.NodeID           // all that were ever admitted
 	elapsed atomic.Int64              // by so much all clocks were set forward
+	// cutsAtNextChange cuts a leader off just before it stores a configuration, which then is in its log alone.
+	cutsAtNextChange atomic.Bool
 
 	history map[uint64]ledger.Hash // of each event that any node has shown
 	acked   map[uint64]ledger.Hash // the command that a client was told is that event
@@ -160,6 +162,10 @@ func (c *cluster) configure(code ledger.NodeID, introducedVoters []ledger.NodeID
 	s.conf.FailPoint = func(name string) error {
 		if strings.HasPrefix(name, "wal.") || name == "fsm.before-flush" {
 			s.sync()
+		}
+		if name == "leader.before-change" && c.cutsAtNextChange.Swap(false) {
+			c.mesh.callLog.note("== %s is cut off", code)
+			c.mesh.set(string(code), true)
 		}
 		return nil
 	}

@@ -3,7 +3,6 @@ package replication_test
 import (
 	"errors"
 	"slices"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -130,22 +129,8 @@ func TestADepartureThatTheLedgerRefusesCostsNoVote(t *testing.T) {
 // The leader stores its own demotion, which the other voter never gets. Its log is then the longest.
 func TestALeaderThatLosesPowerDuringItsOwnDemotionStandsAgain(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		c, leader, follower := newPair(t)
-		var isArmed atomic.Bool
-		for _, code := range []ledger.NodeID{leader, follower} {
-			c.switchOff(code)
-			c.servers[code].conf.FailPoint = func(name string) error {
-				if name == "leader.before-change" && isArmed.Swap(false) {
-					c.mesh.separate(leader, follower, true)
-				}
-				return nil
-			}
-			c.switchOn(code)
-		}
-		c.requireCommit(follower)
-		goes := c.leader()
-		stays := map[ledger.NodeID]ledger.NodeID{leader: follower, follower: leader}[goes]
-		isArmed.Store(true)
+		c, goes, stays := newPair(t)
+		c.cutsAtNextChange.Store(true)
 		if _, err := c.tryAt(goes, c.departure(goes, goes, ledger.Leave), time.Second); !errors.Is(err, replication.ErrUnknown) {
 			t.Fatalf("the leave ends with %v", err)
 		}
@@ -153,7 +138,7 @@ func TestALeaderThatLosesPowerDuringItsOwnDemotionStandsAgain(t *testing.T) {
 		if own, other := c.logOf(goes).voters, c.logOf(stays).voters; len(own) != 1 || len(other) != 2 {
 			t.Fatalf("this test shows nothing:\n%s", c.report())
 		}
-		c.mesh.separate(leader, follower, false)
+		c.mesh.set(string(goes), false)
 		c.switchOn(goes)
 		c.requireCommit(stays)
 	})

@@ -112,8 +112,10 @@ func (s *memberSchedule) isHeard(code ledger.NodeID) bool {
 
 func (s *memberSchedule) hasFaults() bool {
 	return slices.ContainsFunc(s.active(), func(code ledger.NodeID) bool {
-		server := s.servers[code]
-		isImpaired := server.skew.Load() != 0 || server.fsync.Load() != 0 || server.isUndialable.Load()
-		return isImpaired || !s.isHeard(code)
+		return s.servers[code].isImpaired() || !s.isHeard(code)
 	})
+}
+
+func (s *server) isImpaired() bool {
+	return s.skew.Load() != 0 || s.fsync.Load() != 0 || s.isUndialable.Load()
 }

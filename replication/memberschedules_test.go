@@ -24,6 +24,7 @@ type memberSchedule struct {
 	via    ledger.NodeID                // the member through which the last command was committed
 	counts *scheduleCounts
 
+	hasOlderNodes    bool
 	answeredBy       ledger.NodeID   // the leader when the last decision was answered
 	departureLeaders []ledger.NodeID // the leaders that have appended the commands which took members out
 
@@ -137,7 +138,7 @@ func (s *memberSchedule) active() []ledger.NodeID {
 
 func (s *memberSchedule) drawFault(code ledger.NodeID) {
 	server := s.servers[code]
-	switch s.random.IntN(11) {
+	switch s.random.IntN(14) {
 	case 0, 1:
 		s.step("%s is switched off", code)
 		s.switchOff(code)
@@ -161,6 +162,17 @@ func (s *memberSchedule) drawFault(code ledger.NodeID) {
 		fsync := pick(s.random, time.Second, 4*time.Second)
 		s.step("each fsync of %s takes %v", code, fsync)
 		server.fsync.Store(int64(fsync))
+	case 10, 11:
+		s.step("the next leader that changes Raft's configuration is cut off at that moment")
+		s.cutsAtNextChange.Store(true)
+	case 12:
+		s.step("%s starts again, and takes no calls", code)
+		s.switchOff(code)
+		s.work()
+		for _, other := range s.members {
+			s.mesh.refuseDials(other, code, true)
+		}
+		s.switchOn(code)
 	default:
 		s.step("%s is reached only through relays", code)
 		server.isUndialable.Store(true)
@@ -350,9 +362,41 @@ func (s *memberSchedule) endReferralOf(code, to ledger.NodeID) {
 
 // wait is sometimes long enough for the leader to change the voters by itself.
 func (s *memberSchedule) wait() {
-	d := pick(s.random, 30*time.Second, 30*time.Second, time.Minute, 2*time.Minute, 11*time.Minute)
+	d := pick(s.random, 30*time.Second, 2*time.Minute, 2*time.Minute, 3*time.Minute, 11*time.Minute)
 	s.step("%v pass", d)
+	before := s.slowLeaderOfQuickVoters()
 	s.pass(d)
+	if d < time.Minute || s.hasOlderNodes {
+		return
+	}
+	if before != "" && s.slowLeaderOfQuickVoters() == before {
+		s.t.Errorf("%s still leads with its slow disk\n%s", before, s.report())
+	}
+	for _, code := range s.active() {
+		if r := s.at(code); r != nil && r.Status().Ahead != "" {
+			s.t.Errorf("nobody has forgotten anything, and %s asks for a recovery from %s\n%s", code, r.Status().Ahead, s.report())
+		}
+	}
+}
+
+// slowLeaderOfQuickVoters returns a leader with a slow disk, if all other voters follow it, have no fault, and are a majority.
+func (s *memberSchedule) slowLeaderOfQuickVoters() ledger.NodeID {
+	for _, code := range s.members {
+		r := s.at(code)
+		if r == nil || s.servers[code].fsync.Load() == 0 {
+			continue
+		}
+		status := r.Status()
+		isImpairedVoter := func(p replication.Peer) bool {
+			isFollowing := p.Age >= 0 && p.Age < wanTimeout && s.isHeard(p.Code)
+			return p.Voter && (!isFollowing || s.servers[p.Code].isImpaired())
+		}
+		hasMajority := len(status.RaftVoters()) >= 3
+		if status.Role == replication.Leader && hasMajority && !slices.ContainsFunc(status.Peers, isImpairedVoter) {
+			return code
+		}
+	}
+	return ""
 }
 
 func (s *memberSchedule) hasSuspended() bool {
@@ -375,6 +419,7 @@ func (s *memberSchedule) lapse() {
 func (s *memberSchedule) finish() {
 	s.t.Helper()
 	s.step("all faults end")
+	s.cutsAtNextChange.Store(false)
 	for _, code := range s.members {
 		s.connect(code, s.members)
 		s.servers[code].skew.Store(0)

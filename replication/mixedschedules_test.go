@@ -44,6 +44,7 @@ func playBesideOlderNodes(t *testing.T, seed uint64, counts *scheduleCounts, old
 		return thisRelease
 	})
 	s.step("%v run the previous release", older)
+	s.hasOlderNodes = true
 	var isUpgraded atomic.Bool
 	s.mesh.callLog.excuse(func(follower ledger.NodeID) bool { return slices.Contains(older, follower) && !isUpgraded.Load() })
 	s.onStall = func(what string) bool {

@@ -61,9 +61,13 @@ func TestRevertsOverlapWithFaultsBesideAMember(t *testing.T) {
 		s.fault(remembering)
 		s.log(reverted, "is reverted")
 		s.revert(reverted)
-		for _, i := range s.random.Perm(2) {
+		for turn, i := range s.random.Perm(2) {
 			s.bringBack([]ledger.NodeID{reverted, behind}[i])
 			s.work(0, 2)
+			if isRevertedFirst := turn == 0 && i == 0; isRevertedFirst && s.random.IntN(2) == 0 {
+				s.work(3, 4) // the reverted voter has polled the member by now, and the other one never will
+				s.fault(member)
+			}
 		}
 		s.work(3, 6)
 		for range s.random.IntN(4) { // the voters have asked the member by now, so it may fail too

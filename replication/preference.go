@@ -17,7 +17,10 @@ import (
 // In election time-outs: how long a voter waits for another to lead, and how long it first leads as a stand-in.
 const (
 	standInAfter = 6
-	firstStay    = 3
+	// lastLeaderWaits is added for the voter that has led last. It knows first that nobody leads, and would otherwise
+	// always stand in before the others, although it may be the one that can commit nothing.
+	lastLeaderWaits = 3
+	firstStay       = 3
 )
 
 // longestStay bounds the time between two attempts of a stand-in to pass the lead on. A vain one costs standInAfter.
@@ -25,9 +28,10 @@ const longestStay = time.Hour
 
 // standIn is the memory of that rule. Only watchPreferences uses it.
 type standIn struct {
-	ledAt time.Time     // when this node last knew of a leader
-	stay  time.Duration // how long it leads as a stand-in before the next attempt
-	stood time.Time     // when it last considered standing without a vote
+	ledAt      time.Time     // when this node last knew of a leader
+	hasLedLast bool          // that leader was this node
+	stay       time.Duration // how long it leads as a stand-in before the next attempt
+	stood      time.Time     // when it last considered standing without a vote
 }
 
 // watchPreferences runs until the log ends.
@@ -57,10 +61,14 @@ func (rep *Replica) reviewStandIn(s *standIn) {
 		s.stay = 0
 	}
 	if !rep.leads() && !rep.followsAnother() { // Raft leaves an only voter its role, also while it may not lead
-		rep.tracker.SetStandsIn(now.Sub(s.ledAt) >= standInAfter*election)
+		wait := standInAfter * election
+		if s.hasLedLast {
+			wait += lastLeaderWaits * election
+		}
+		rep.tracker.SetStandsIn(now.Sub(s.ledAt) >= wait)
 		return
 	}
-	s.ledAt = now
+	s.ledAt, s.hasLedLast = now, !rep.followsAnother()
 	leadsSince := rep.reachability.leadsSince.Load()
 	if rep.followsAnother() || !facts.PrefersToFollow() {
 		rep.tracker.SetStandsIn(false)

@@ -72,7 +72,7 @@ func searchDecisions(t *testing.T, hasCase bool) {
 	t.Parallel()
 	maxDepth := 3
 	if long.Enabled(t) {
-		maxDepth = 5
+		maxDepth = 6
 	}
 	s, level := newSearch(t, hasCase)
 	depth := 0
@@ -242,11 +242,11 @@ func (at searchState) membersWith(standing ledger.MemberStatus) []ledger.NodeID 
 
 func (s *search) expand(from searchState) {
 	active := from.membersWith(ledger.Active)
-	if len(active) == 0 {
-		s.fault("no active member is left", from)
+	s.followLedger(from)
+	if len(active) == 0 { // a merged member still votes, because the others are suspended
+		s.lapse(from, from.membersWith(ledger.Merged)[0])
 		return
 	}
-	s.followLedger(from)
 	s.changeVoters(from, active)
 	s.lapse(from, active[0])
 	if s.hasCase {
