@@ -26,6 +26,12 @@
 // If the proposer crashes or the result is lost, the proposer sends the same bytes again. The ledger recognises a command
 // that it has already applied, and returns its first result, so the command takes effect only once.
 //
+// # Who votes and who leads
+//
+// The ledger names the voters (members.go), and the leader makes Raft's configuration follow it (configuration.go). Before a
+// command takes a voter out, the leader makes sure that the others are still a majority (departure.go). A voter with a
+// wrong clock, a slow disk or no address leads only if no other does (preference.go).
+//
 // # Why a restored node may not vote
 //
 // Raft is safe only while each voter remembers its votes and the entries that it has acknowledged. A restored node has
