@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -16,7 +17,7 @@ func TestCommandsSayBeforehandThatTheOtherVotersAreNoMajority(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil, "SRK", "MGL", "BKS")
 		srk := c.Of("SRK")
-		token := tokenOf(t, srk, "admin")
+		token, dir := tokenOf(t, srk, "admin"), t.TempDir()
 		expect := func(line string, wantCode int, want string) {
 			t.Helper()
 			var out bytes.Buffer
@@ -43,7 +44,9 @@ func TestCommandsSayBeforehandThatTheOtherVotersAreNoMajority(t *testing.T) {
 		expect("member successor MGL SRK --dry-run", exit.NoQuorum, "have BKS switched on")
 		expect("member suspend MGL --dry-run", exit.OK, stops)
 		expect("member revoke MGL --dry-run -o json", exit.OK, stops)
-		expect("member revoke MGL --request "+filepath.Join(t.TempDir(), "cabut.permintaan"), exit.OK, stops)
+		request, answer := filepath.Join(dir, "cabut.permintaan"), filepath.Join(dir, "cabut.jawaban")
+		expect("member revoke MGL --request "+request, exit.OK, stops)
+		expect("officer sign "+request+" --yes --out "+answer+officerFlags(t, srk, dir), exit.OK, "")
 
 		c.Decide(srk, "suspend", "BKS")
 		awaitVoters(2, 2)
@@ -53,7 +56,25 @@ func TestCommandsSayBeforehandThatTheOtherVotersAreNoMajority(t *testing.T) {
 		c.Of("MGL").Stop()
 		awaitVoters(2, 1)
 		expect("member revoke MGL --dry-run", exit.OK, "There is no majority now")
+		expect("officer submit "+answer, exit.NoQuorum, "There is no majority now")
 		c.Of("MGL").Start()
 		c.Check()
 	})
+}
+
+// officerFlags writes the federation officer's key and its passphrase into dir, and returns the flags that name them.
+func officerFlags(t *testing.T, b *nodetest.Balai, dir string) string {
+	t.Helper()
+	passphrase := []byte("tiga perahu di teluk")
+	key, err := nodetest.Admin{Balai: b}.Officer().Lock(passphrase)
+	if err != nil {
+		t.Fatal(err)
+	}
+	keyFile, passphraseFile := filepath.Join(dir, "officer.key"), filepath.Join(dir, "officer.pass")
+	for path, content := range map[string][]byte{keyFile: key, passphraseFile: passphrase} {
+		if err := os.WriteFile(path, content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return " --officer " + keyFile + " --passphrase-file " + passphraseFile
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"serasi/replication/participation"
 )
 
 // Texts for what caseworkers notice, shared by several checks.
@@ -162,6 +164,10 @@ var diskChecks = []check{
 			worst := max(f.Disk.WriteP99, f.Disk.AppendP99)
 			found := observationIf(worst > 500*time.Millisecond, "The disk is slow",
 				fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
+			// The leader times writes of its own, which are not among those above.
+			if hasMadeWay := f.Group != nil && f.Group.Reason == participation.SlowDisk; hasMadeWay && len(found) == 0 {
+				return observationIf(true, "The disk is slow", "its writes have stayed slow, so this node leaves the lead to another voter")
+			}
 			return graveIf(worst > 5*time.Second, found)
 		},
 	},

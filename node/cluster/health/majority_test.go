@@ -3,9 +3,11 @@ package health_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/replication/participation"
 )
 
 func TestAMajorityThatNeedsABarredVoterIsNotCuredBySwitchingOn(t *testing.T) {
@@ -29,5 +31,16 @@ func TestABarredVoterIsNotNamedWhileSwitchingOnHelps(t *testing.T) {
 	hush(&f)
 	if notice := f.MajorityNotice(); notice.Words != health.NoMajority("BKS") {
 		t.Errorf("the notice is %q", notice.Words)
+	}
+}
+
+func TestANodeThatLeftTheLeadForItsDiskSaysSo(t *testing.T) {
+	f := well()
+	f.Group.Reason = participation.SlowDisk
+	var history health.History
+	history.Examine(f)
+	f.Now = f.Now.Add(2 * time.Minute)
+	if found := history.Examine(f); !found.Has("disk.slow") {
+		t.Errorf("it finds %v", found.Codes())
 	}
 }

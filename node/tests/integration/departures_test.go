@@ -232,6 +232,34 @@ func TestASanctionThatStopsTheLedgerIsAnnouncedAndRecovered(t *testing.T) {
 	}
 }
 
+// The warning and the manual name these two ways beside a recovery.
+func TestALedgerThatASuspensionStoppedGoesOnWithoutARecovery(t *testing.T) {
+	stop := func(t *testing.T) (c *nodetest.Cluster, leader, suspended, off *nodetest.Balai) {
+		c, leader, suspended, off = startWithOneVoterOff(t)
+		c.Decide(leader, "suspend", suspended.Code)
+		c.WaitFor("the majority to be lost", func() bool { return leader.Checkup().Has("quorum.lost") })
+		return c, leader, suspended, off
+	}
+	virtual.Run(t, "the missing voter is switched on", func(t *testing.T) {
+		c, leader, suspended, off := stop(t)
+		off.Start()
+		awaitCommit(c, leader)
+		awaitVoterCount(c, leader, 2, 2)
+		suspended.Stop()
+		c.Check()
+	})
+	virtual.Run(t, "the suspension ends", func(t *testing.T) {
+		c, leader, suspended, _ := stop(t)
+		for _, b := range []*nodetest.Balai{leader, suspended} {
+			b.SetClock(73 * time.Hour)
+			b.RenewTokens()
+		}
+		awaitCommit(c, leader)
+		awaitVoterCount(c, leader, 3, 2)
+		c.Check()
+	})
+}
+
 // checkOneOfThreeVoters wants the same count wherever it is shown.
 func checkOneOfThreeVoters(t *testing.T, c *nodetest.Cluster, b *nodetest.Balai) {
 	t.Helper()
@@ -288,6 +316,7 @@ func TestAVoterWithASkewedClockLeadsIfNoOtherCan(t *testing.T) {
 		awaitCommit(c, leader)
 		c.Kill(leader.Code)
 		behind.Start()
+		virtual.Sleep(time.Minute) // it first gives the others six election time-outs
 		awaitCommit(c, behind)
 		c.WaitFor("the wrong clock to be still reported", func() bool { return skewed.Checkup().Has("clock.off") })
 		skewed.SetClock(0)
@@ -307,6 +336,7 @@ func TestTwoSlowClocksOfFourStopNothingAndAreReported(t *testing.T) {
 		for _, b := range followers[:2] {
 			b.SetClock(-3 * time.Minute)
 		}
+		virtual.Sleep(6 * time.Minute) // a clock that was set back shows only in the next heartbeat
 		for _, b := range []*nodetest.Balai{leader, followers[0]} {
 			c.WaitFor("the clocks to be compared at "+b.Code, func() bool { return b.Checkup().Has("clock.apart") })
 			if b.Checkup().Has("clock.off") {

@@ -70,6 +70,18 @@ func TestALostMajorityIsSaidOnce(t *testing.T) {
 	saysInOrder(t, strings.ToLower(get("/pantau")), "<h1>referrals wait", "held up here", "not known", "what to do")
 }
 
+func TestAMajorityThatNeedsARevokedVoterLeadsToARecovery(t *testing.T) {
+	_, get := adminAt(t, func(f *health.Facts) {
+		f.Peers, f.Backup.BackupPeers = nil, nil
+		f.Group = &health.Group{Voters: 2, Reachable: 1, Votes: true, Barred: []domain.BalaiCode{"MGL"}}
+	})
+	page := get("/pantau")
+	saysInOrder(t, page, "<h1>Referrals wait", "1 of 2 answer", "What to do", "still needs the vote of", "serasi restore")
+	if strings.Contains(page, "ask about power") {
+		t.Error("the page takes the revoked voter for switched off")
+	}
+}
+
 func TestDiskAndClockShowWhenTheyNeedAttention(t *testing.T) {
 	_, get := adminAt(t, fiveVoters)
 	top, rest, _ := strings.Cut(get("/pantau"), "</table>")
