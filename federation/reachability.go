@@ -33,7 +33,10 @@ const (
 )
 
 // The flags of the byte that follows the relays. Releases before 1.0 neither write nor read it.
-const wayFollowsReturns byte = 1
+const (
+	wayFollowsReturns byte = 1 << iota
+	wayRenewsLease
+)
 
 // A Reachability is what a member states of how it is reached, and of what it does for others.
 type Reachability struct {
@@ -50,6 +53,10 @@ type Reachability struct {
 	KeepsHolders      bool // in a merger it takes over joined records, and the list of who got a person's data
 	FollowsTakingBack bool // it follows a departure or an arrival that is taken back, and takes late entries with their protection
 	FollowsReturns    bool // it follows a return during an open transfer, and goes on caring after a cancellation
+
+	// RenewsLease says that it freezes its transferred cases 14 days after its own last command in the ledger.
+	// Releases up to 1.1 count from the last event that they have received, which may be much later.
+	RenewsLease bool
 }
 
 func (r Reachability) encode() []byte {
@@ -74,8 +81,15 @@ func (r Reachability) encode() []byte {
 	for _, code := range r.Relays {
 		b = append(append(b, byte(len(code))), code...)
 	}
+	var abilities byte
 	if r.FollowsReturns {
-		b = append(b, wayFollowsReturns)
+		abilities |= wayFollowsReturns
+	}
+	if r.RenewsLease {
+		abilities |= wayRenewsLease
+	}
+	if abilities != 0 {
+		b = append(b, abilities)
 	}
 	return b
 }
@@ -94,7 +108,9 @@ func ParseWay(b []byte) (Reachability, error) {
 		w.Relays = append(w.Relays, r.Short())
 	}
 	if n <= maxWayRelays && len(r.Rest) > 0 {
-		w.FollowsReturns = r.Byte()&wayFollowsReturns != 0
+		abilities := r.Byte()
+		w.FollowsReturns = abilities&wayFollowsReturns != 0
+		w.RenewsLease = abilities&wayRenewsLease != 0
 	}
 	if r.Fault || version != wayVersion || slices.ContainsFunc(w.Relays, func(code string) bool { return link.CheckID(code) != nil }) {
 		return Reachability{}, errors.New("the statement of a way is malformed")

@@ -2488,6 +2488,7 @@ type Errands struct {
 type Estate struct {
 	Code      string         `json:"code"`
 	Heard     time.Time      `json:"heard,omitzero"` // When it last signed an event
+	Seen      time.Time      `json:"seen,omitzero"`  // When a member last saw it; only if it runs release 1.1 or earlier
 	Free      time.Time      `json:"free,omitzero"`  // From when on officers may give it to others: its lease is over then
 	Cases     []HeldCase     `json:"cases"`
 	Referrals []HeldReferral `json:"referrals"` // Service referrals that it accepted and has not reported on
@@ -4995,20 +4996,21 @@ type MotionQuery struct {
 
 // MotionTerms is the schema MotionTerms of the OpenAPI document.
 type MotionTerms struct {
-	Voters    []string  `json:"voters,omitempty"`    // seat: who votes
-	Successor string    `json:"successor,omitempty"` // succeed: the balai that goes on for another
-	Officers  []string  `json:"officers,omitempty"`  // council: public keys of all officers, hex
-	K         int       `json:"k,omitempty"`         // council: how many of them decide
-	Seats     int       `json:"seats,omitempty"`     // council: how many voters there are to be
-	Daily     uint32    `json:"daily,omitempty"`     // council: points a member may spend a day; told by the node
-	To        string    `json:"to,omitempty"`        // reassign: who becomes responsible
-	Case      string    `json:"case,omitempty"`      // reassign: handle of the case in the ledger
-	Handoff   string    `json:"handoff,omitempty"`   // reassign: id of a service referral that ends, in place of a case; to is its sender
-	Version   int       `json:"version,omitempty"`   // switch: the version of the ledger to put in force
-	Event     uint64    `json:"event,omitempty"`     // recover: the last event of the survivor; void: the event from which signatures are void
-	EventHash string    `json:"eventHash,omitempty"` // recover: its hash
-	EventTime time.Time `json:"eventTime,omitzero"`  // void: the time of that event; told by the node
-	Without   []string  `json:"without,omitempty"`   // switch: balai that are gone; not signed
+	Voters     []string  `json:"voters,omitempty"`     // seat: who votes
+	Successor  string    `json:"successor,omitempty"`  // succeed: the balai that goes on for another
+	Officers   []string  `json:"officers,omitempty"`   // council: public keys of all officers, hex
+	K          int       `json:"k,omitempty"`          // council: how many of them decide
+	Seats      int       `json:"seats,omitempty"`      // council: how many voters there are to be
+	Daily      uint32    `json:"daily,omitempty"`      // council: points a member may spend a day; told by the node
+	To         string    `json:"to,omitempty"`         // reassign: who becomes responsible
+	Case       string    `json:"case,omitempty"`       // reassign: handle of the case in the ledger
+	Handoff    string    `json:"handoff,omitempty"`    // reassign: id of a service referral that ends, in place of a case; to is its sender
+	Version    int       `json:"version,omitempty"`    // switch: the version of the ledger to put in force
+	Event      uint64    `json:"event,omitempty"`      // recover: the last event of the survivor; void: the event from which signatures are void
+	EventHash  string    `json:"eventHash,omitempty"`  // recover: its hash
+	EventTime  time.Time `json:"eventTime,omitzero"`   // void: the time of that event; told by the node
+	Without    []string  `json:"without,omitempty"`    // switch: balai that are gone; not signed
+	EvenIfSeen bool      `json:"evenIfSeen,omitempty"` // reassign: do not wait from when a balai with release 1.1 was last seen; not signed
 }
 
 // MoveStageInput is the schema StageInBody of the OpenAPI document.

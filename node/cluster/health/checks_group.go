@@ -377,14 +377,15 @@ var groupChecks = []check{
 		severity: Mild,
 		causes:   append([]string{"clock.off", "time.unconfirmed", "ledger.halted", "version.old", "quorum.lost", "group.leaderless"}, connectionFaults...),
 		known:    grouped,
-		impact:   "After 14 days without news only addenda are possible on cases that the ledger knows.",
-		step:     "Restore the connection to the other balai.",
-		page:     "/pantau",
+		impact: "After 14 days, cases that were ever transferred or offered take only addenda: nobody can edit, close or reopen them. " +
+			"Reading, intake, medicines and all other cases go on.",
+		step: "Restore the connection to the other balai.",
+		page: "/pantau",
 		find: func(f Facts, _ *History) []observation {
-			old := f.Group.Applied
-			found := observationIf(old > lease-4*24*time.Hour, "This node has long had no news of the ledger",
-				fmt.Sprintf("the last event here is %s old", span(old)))
-			return graveIf(old > lease, found)
+			age := f.Group.LeaseAge
+			found := observationIf(age > lease-4*24*time.Hour, "This node has long not reached the ledger",
+				fmt.Sprintf("by this node's clock, its last entry there is %s old", span(age)))
+			return graveIf(f.Group.LeaseOver, found)
 		},
 	},
 	{

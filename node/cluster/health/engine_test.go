@@ -20,7 +20,7 @@ func well() health.Facts {
 		Balai: "SRK", Version: "1.0", Now: noon, Local: true,
 		Disk: &health.Disk{Free: 50e9, Total: 100e9, Reserve: 200e6, WriteP99: time.Millisecond}, Store: &health.Store{},
 		Clock: &health.Clock{Known: true}, Machine: &health.Machine{Available: 2e9, Memory: 4e9, Goroutines: 100, Starts: 1},
-		Group:  &health.Group{Leader: "MGL", Term: 3, Voters: 5, Reachable: 5, Event: 100, Newest: 100, Applied: time.Hour},
+		Group:  &health.Group{Leader: "MGL", Term: 3, Voters: 5, Reachable: 5, Event: 100, Newest: 100, Applied: time.Hour, LeaseAge: time.Hour},
 		Work:   &health.Work{Oldest: map[domain.BalaiCode]time.Duration{}, Unread: -1, Fetching: -1, SealKey: 24 * time.Hour},
 		Backup: &health.Backup{Age: time.Hour, Proven: 24 * time.Hour, Lived: 1000 * time.Hour},
 	}
@@ -108,7 +108,7 @@ var faulty = map[string]func(*health.Facts){
 	"peer.odd":          func(f *health.Facts) { f.Peers[2].Odd = true },
 	"version.old":       func(f *health.Facts) { f.Group.Newer = true },
 	"ledger.behind":     func(f *health.Facts) { f.Group.Newest = 5000 },
-	"ledger.lease":      func(f *health.Facts) { f.Group.Applied = 12 * 24 * time.Hour },
+	"ledger.lease":      func(f *health.Facts) { f.Group.LeaseAge = 12 * 24 * time.Hour },
 	"node.restoring":    func(f *health.Facts) { f.Group.Restoring = true },
 	"courier.old":       func(f *health.Facts) { f.Work.Messages = map[domain.BalaiCode]time.Duration{"GWA": time.Hour} },
 	"outbox.old":        func(f *health.Facts) { f.Work.Oldest["GWA"] = 5 * time.Hour },

@@ -204,6 +204,8 @@ type Group struct {
 	Lag        uint64 // entries committed and not applied here
 	Event      uint64
 	Applied    time.Duration // since the ledger time of the last event; negative: none
+	LeaseAge   time.Duration // since this balai's last command entered the ledger
+	LeaseOver  bool          // that is too long ago, so transferred cases are frozen
 	Newest     uint64        // last event that anybody says there is
 	Restoring  bool
 	Foreign    bool // the ledger is not the one these cases come from

@@ -56,8 +56,7 @@ func (h *History) perDay(f Facts) float64 {
 // known: far more than a balai types.
 const slowGrowth = 50e6
 
-// lease is how long a node may go without a new event before it lets nobody edit
-// what the ledger knows (replication/ledger.Lease, less a day for clocks).
+// lease is handoff.Lease, for forecasts and early warnings. Whether it has expired is Group.LeaseOver.
 const lease = 14 * 24 * time.Hour
 
 // alone is the isolation budget: what ends first, the room on the disk or the
@@ -69,7 +68,7 @@ func alone(f Facts, h *History) Alone {
 		days = min(days, max(0, room/max(h.perDay(f), slowGrowth)))
 	}
 	if f.Group != nil && f.Group.Applied >= 0 {
-		if left := (lease - f.Group.Applied).Hours() / 24; left < days {
+		if left := (lease - f.Group.LeaseAge).Hours() / 24; left < days {
 			days, limit = max(0, left), "ledger lease"
 		}
 	}

@@ -117,6 +117,7 @@ type OpenMotion struct {
 type Estate struct {
 	Code      domain.BalaiCode `json:"code"`
 	Heard     time.Time        `json:"heard,omitzero" doc:"When it last signed an event"`
+	Seen      time.Time        `json:"seen,omitzero" doc:"When a member last saw it; only if it runs release 1.1 or earlier"`
 	Free      time.Time        `json:"free,omitzero" doc:"From when on officers may give it to others: its lease is over then"`
 	Cases     []HeldCase       `json:"cases"`
 	Referrals []HeldReferral   `json:"referrals" doc:"Service referrals that it accepted and has not reported on"`

@@ -131,6 +131,8 @@ type MotionTerms struct {
 	EventTime time.Time          `json:"eventTime,omitzero" doc:"void: the time of that event; told by the node"`
 
 	Without []domain.BalaiCode `json:"without,omitempty" maxItems:"64" nullable:"false" doc:"switch: balai that are gone; not signed"`
+
+	EvenIfSeen bool `json:"evenIfSeen,omitempty" doc:"reassign: do not wait from when a balai with release 1.1 was last seen; not signed"`
 }
 
 // A Signature is one officer's approval of a motion.

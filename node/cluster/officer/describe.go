@@ -97,13 +97,7 @@ func (d *describer) motion(m membership.Motion) error {
 	case *ledger.SwitchBody:
 		d.switchVersion(body, *m.Terms)
 	case *ledger.ReassignBody:
-		if signed.Subject.Kind == ledger.OfHandoff {
-			d.say("Akhiri rujukan layanan %s. Kasusnya tetap di %s.",
-				"End the service referral %s. Its case stays with %s.", signed.Subject, body.To)
-		} else {
-			d.say("Berikan kasus %s kepada %s, yang sejak itu bertanggung jawab.",
-				"Give the case %s to %s, which is responsible from then on.", signed.Subject, body.To)
-		}
+		d.reassignment(signed.Subject, body, *m.Terms)
 	case *ledger.VoidBody:
 		d.say("Batalkan yang ditandatangani kunci lama %s sejak peristiwa %d (%s UTC).",
 			"Void what the former keys of %s signed from event %d on (%s UTC).",
@@ -143,6 +137,19 @@ func (d *describer) motionWithoutTerms(act ledger.Act, balai string) error {
 		return errUnknown
 	}
 	return nil
+}
+
+func (d *describer) reassignment(subject ledger.Subject, body *ledger.ReassignBody, terms membership.MotionTerms) {
+	if subject.Kind == ledger.OfHandoff {
+		d.say("Akhiri rujukan layanan %s. Kasusnya tetap di %s.", "End the service referral %s. Its case stays with %s.", subject, body.To)
+		return
+	}
+	d.say("Berikan kasus %s kepada %s, yang sejak itu bertanggung jawab.",
+		"Give the case %s to %s, which is responsible from then on.", subject, body.To)
+	if terms.EvenIfSeen {
+		d.say("Permintaan ini tidak menunggu sampai balai lamanya pasti berhenti mengubah kasus itu (tidak ikut ditandatangani).",
+			"The request does not wait until its former balai has surely stopped editing it (not part of the signature).")
+	}
 }
 
 func (d *describer) switchVersion(body *ledger.SwitchBody, terms membership.MotionTerms) {

@@ -66,6 +66,7 @@ func (svc *Service) closeAnsweredRows(tx domain.Tx, event pulledEvent) (record.M
 		if err := svc.outbox.Close(tx, row, outbox.Committed, "", event.N); err != nil {
 			return record.Message{}, err
 		}
+		tx.After(func() { svc.lease.noteCommitted(row.ID) })
 	}
 	return message, nil
 }

@@ -184,7 +184,7 @@ type Timing struct {
 	// RotateEvery is the age at which this node replaces the key with which other balai encrypt data for it. The default is 7 days.
 	RotateEvery time.Duration
 	// AnchorEvery is how often the latest hash of this node's audit log is written to the ledger, so that a later change of the log can
-	// be detected. The default is 24 hours.
+	// be detected. A quiet balai renews its Lease in this way, so it must be much shorter than that. The default is 24 hours.
 	AnchorEvery time.Duration
 	// KeepSealed is how long the sending balai keeps the exported case file after a completed transfer. The default is 90 days.
 	KeepSealed time.Duration

@@ -3,10 +3,8 @@ package handoff
 import (
 	"context"
 	"errors"
-	"time"
 
 	"serasi/node/domain"
-	"serasi/node/referrals/handoff/internal/replica"
 	"serasi/replication/ledger"
 )
 
@@ -23,10 +21,11 @@ func (svc *Service) Editable(c domain.Case) error {
 	}
 	known, err := svc.replica.Custodies(c.Handle)
 	if err != nil {
-		return domain.Frozen.Because("the ledger cannot be read here; write an addendum, which follows the case")
+		return errLedgerUnreadable
 	}
-	switch k, there := known[c.Handle]; {
-	case !there: // it never left
+	k, isInLedger := known[c.Handle]
+	switch {
+	case !isInLedger: // it never left
 	case k.Owner != ledger.NodeID(svc.cfg.Balai):
 		return domain.Frozen.Because("%s has this case now; write an addendum, which follows the case", k.Owner)
 	case !k.Open.IsZero():
@@ -34,8 +33,24 @@ func (svc *Service) Editable(c domain.Case) error {
 	case k.Epoch > max(c.Epoch, 1):
 		return domain.Frozen.Because("this case was elsewhere, and its newest file is still on its way here; until then only addenda are possible")
 	}
-	if c.Epoch != 0 && svc.silence() > Lease {
-		return domain.Frozen.Because("this node has not heard of the others for %d days; until it does, only addenda are possible", int(Lease.Hours()/24))
+	if c.Epoch == 0 && !isInLedger {
+		return nil
+	}
+	return svc.checkLease()
+}
+
+var errLedgerUnreadable = domain.Frozen.Because("the ledger cannot be read here; write an addendum, which follows the case")
+
+// checkLease returns Frozen if the officers may be able to reassign this balai's cases without this node knowing it.
+func (svc *Service) checkLease() error {
+	lease, err := svc.leaseState()
+	if err != nil {
+		return errLedgerUnreadable
+	}
+	if lease.Expired {
+		return domain.Frozen.Because(
+			"this node has not reached the ledger for %d days, or its clock is wrong; until it does, only addenda are possible",
+			int(Lease.Hours()/24))
 	}
 	return nil
 }
@@ -50,31 +65,6 @@ func (svc *Service) CheckingCustody(c domain.Case) bool {
 // a node that returned with its own disk knows which never left.
 func (svc *Service) mayHaveLeft(c domain.Case) bool {
 	return c.Epoch != 0 || svc.restoration.covers(c)
-}
-
-// silence is how long this node has not heard of the ledger. A clock that was set
-// back makes it no shorter than what this process saw pass. Time that was not seen
-// counts here, because the officers count it too; and nothing ends by it.
-func (svc *Service) silence() time.Duration {
-	heard := ledger.Time(svc.heard.Load())
-	if heard == 0 {
-		return 0
-	}
-	return max(domain.Since(svc.records.Now(), heard.Time()), time.Duration(time.Since(svc.opened).Nanoseconds()-svc.heardAt.Load()))
-}
-
-// noteNews notes the last event. It is no younger than its arrival here, whatever the ledger
-// says: with a time that has leapt ahead a node that is cut off would else edit on, from one
-// start to the next, while the officers set the time back and give its cases to others.
-func (svc *Service) noteNews(at replica.Cursor, head uint64, last ledger.Time) {
-	if svc.heardEvent.Swap(head) == head {
-		return
-	}
-	if at.N == head && at.Pulled != 0 { // it came before this start
-		last = min(last, at.Pulled)
-	}
-	svc.heard.Store(int64(last))
-	svc.heardAt.Store(time.Since(svc.opened).Nanoseconds())
 }
 
 // AlignAfter makes the comparison of all cases with the ledger wait until started is closed, because it would slow

@@ -2,7 +2,6 @@ package handoff
 
 import (
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"slices"
@@ -22,39 +21,76 @@ type anchored struct {
 	At    time.Time `json:"at"`
 }
 
-// anchorIfDue queues the head of the audit trail for the ledger, where this node
-// cannot change it any more.
+// needsRenewal reports whether this balai has been quiet for so long that it sends an anchor only to renew its Lease.
+func (svc *Service) needsRenewal(lease LeaseState) bool { return lease.Age >= svc.cfg.AnchorEvery }
+
+// anchorIfDue queues the head of the audit trail for the ledger, where this node cannot change it any more.
+// A merged balai does so too, because it goes on editing its cases until they have moved.
 func (svc *Service) anchorIfDue(ctx context.Context) error {
-	self, ok, err := svc.replica.Member(svc.cfg.Balai)
-	if err != nil || !ok || self.Standing != ledger.Active {
+	self, isMember, err := svc.replica.Member(svc.cfg.Balai)
+	if err != nil {
 		return err
 	}
+	if !isMember || !self.Standing.MayAct() {
+		return nil
+	}
+	lease, err := svc.leaseState()
+	if err != nil {
+		return err
+	}
+	// The anchor that the ledger has from another machine of this balai must not be repeated, because it is of another trail.
+	mustRenew := svc.needsRenewal(lease) && svc.sealKeys.IsThisIncarnation(self)
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		var last anchored
 		if _, err := tx.Get(table.Settings, domain.NodeOwner, anchorRow, &last); err != nil {
 			return fmt.Errorf("read the last anchor: %w", err)
 		}
-		if domain.Elapsed(svc.records.Now(), last.At) < svc.cfg.AnchorEvery {
+		if !mustRenew && domain.Elapsed(svc.records.Now(), last.At) < svc.cfg.AnchorEvery {
 			return nil
 		}
 		waiting, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.Anchor != nil })
-		if err != nil || len(waiting) > 0 {
+		if err != nil {
 			return err
 		}
-		count, hash, err := svc.cfg.TrailHead(tx)
-		if err != nil || count <= self.Audit.Count {
+		if len(waiting) > 0 {
+			return nil
+		}
+		body, err := svc.nextAnchor(tx, self.Audit)
+		if err != nil {
 			return err
 		}
-		body := &ledger.AnchorBody{Count: count}
-		if n, err := hex.Decode(body.Head[:], []byte(hash)); err != nil || n != len(body.Head) {
-			return fmt.Errorf("the head of the audit trail is no SHA-256")
+		if body == self.Audit && !mustRenew {
+			return nil
 		}
-		row := outbox.Row{Queued: referral.Queued{Act: ledger.Anchor.String()}, Anchor: body}
-		if err := svc.outbox.Enqueue(tx, &row); err != nil {
-			return err
-		}
-		return tx.Put(table.Settings, domain.NodeOwner, anchorRow, anchored{Count: count, At: svc.records.Now()})
+		return svc.queueAnchor(tx, body)
 	})
+}
+
+// nextAnchor returns the head of the audit trail. If the trail has not grown, it returns the anchor that the ledger has, because
+// the ledger accepts a repetition but no shorter trail.
+func (svc *Service) nextAnchor(tx domain.Tx, inLedger ledger.AnchorBody) (ledger.AnchorBody, error) {
+	count, hash, err := svc.cfg.TrailHead(tx)
+	if err != nil {
+		return inLedger, err
+	}
+	if count <= inLedger.Count {
+		return inLedger, nil
+	}
+	body := ledger.AnchorBody{Count: count}
+	if err := body.Head.UnmarshalText([]byte(hash)); err != nil {
+		return inLedger, errors.New("the head of the audit trail is no SHA-256")
+	}
+	return body, nil
+}
+
+func (svc *Service) queueAnchor(tx domain.Tx, body ledger.AnchorBody) error {
+	row := outbox.Row{Queued: referral.Queued{Act: ledger.Anchor.String()}, Anchor: &body}
+	if err := svc.outbox.Enqueue(tx, &row); err != nil {
+		return err
+	}
+	now := svc.moment()
+	svc.lease.noteQueued(row.ID, now)
+	return tx.Put(table.Settings, domain.NodeOwner, anchorRow, anchored{Count: body.Count, At: now.wall})
 }
 
 // dropExpired cleans up after ended handoffs. It drops the packet of a failed transfer at

@@ -85,10 +85,11 @@ func (svc *Service) checkCursor(cursor replica.Cursor) error {
 	var newest uint64
 	var hashAtCursor ledger.Hash
 	var hasCursorEvent bool
+	now := svc.moment()
 	err := svc.cfg.Ledger.View(func(view ledger.View) error {
-		var newestTime ledger.Time
-		newest, _, newestTime = view.Head()
-		svc.noteNews(cursor, newest, newestTime)
+		newest, _, _ = view.Head()
+		svc.newestEvent.Store(newest)
+		svc.lease.notice(newest, now)
 		hashAtCursor, hasCursorEvent = view.HashAt(cursor.N)
 		return nil
 	})

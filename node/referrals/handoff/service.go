@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"serasi/node/platform/loop"
 	"serasi/node/platform/schedule"
@@ -32,13 +31,7 @@ import (
 	"serasi/node/referrals/handoff/internal/steps/notes"
 	"serasi/node/referrals/handoff/internal/steps/protective"
 	"serasi/node/referrals/handoff/internal/views"
-	"serasi/replication/ledger"
 )
-
-// Lease is how long this node may go without news from the ledger and still edit cases that the ledger tracks. After that, staff can only
-// append entries to them. A silent balai's cases can be reassigned only after ledger.Lease, which is a day longer, so two balai never
-// edit one case at the same time.
-const Lease = ledger.Lease - 24*time.Hour
 
 // A Service transfers cases between this balai and others. Its methods may be called concurrently, but Run only once.
 type Service struct {
@@ -70,11 +63,8 @@ type Service struct {
 	housekeeping chan struct{}   // A send on this channel runs KeepHouse before its interval has passed.
 	alignAfter   <-chan struct{} // The check of all local cases against the ledger waits until this is closed.
 
-	// These fields measure how long this node has had no news from the ledger. Editable refuses edits once that exceeds Lease.
-	heardEvent atomic.Uint64 // This is the number of the newest event in this node's copy of the ledger.
-	heard      atomic.Int64  // This is the timestamp of the newest ledger event, in milliseconds.
-	heardAt    atomic.Int64  // This is when the newest ledger event arrived, in nanoseconds since Open.
-	opened     time.Time     // This is when Open ran. Its monotonic reading is not affected if the clock is set back.
+	lease       leaseClock    // Editable refuses edits once this has measured more than Lease.
+	newestEvent atomic.Uint64 // This is the number of the newest event that Pull has found in this node's copy of the ledger.
 
 	// restoration is zero unless this node was started from a backup or from a copy of its data folder.
 	restoration restoration
@@ -91,12 +81,15 @@ func Open(cfg Config) (*Service, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
 	}
-	svc := &Service{cfg: cfg.withDefaults(), opened: time.Now(), housekeeping: make(chan struct{}, 1)}
+	svc := &Service{cfg: cfg.withDefaults(), housekeeping: make(chan struct{}, 1)}
 	svc.connect()
 	// As a safety check after every start, Pull compares all local cases with the ledger once it has caught up.
 	// This is not crash recovery: an interrupted transfer continues because Run finds its command still stored in the outbox.
 	svc.replica.Misaligned.Store(true)
 	if err := svc.holdRestored(); err != nil {
+		return nil, fmt.Errorf("open the handoff service: %w", err)
+	}
+	if err := svc.loadLease(); err != nil {
 		return nil, fmt.Errorf("open the handoff service: %w", err)
 	}
 	return svc, nil
@@ -148,12 +141,16 @@ func (svc *Service) pullAndReaddress(ctx context.Context, readdressedAt *uint64)
 	if err := svc.Pull(ctx); err != nil {
 		return err
 	}
-	newest := svc.heardEvent.Load()
+	newest := svc.newestEvent.Load()
 	isCatchingUp := svc.replica.Writable() != nil
 	if newest == *readdressedAt || isCatchingUp {
 		return nil
 	}
 	*readdressedAt = newest
+	// A node that returns after weeks must not wait for the next round of maintenance before it can edit again.
+	if lease, err := svc.leaseState(); err == nil && svc.needsRenewal(lease) {
+		loop.Wake(svc.housekeeping)
+	}
 	return svc.changes.ReaddressLate(ctx)
 }
 
@@ -166,9 +163,9 @@ func (svc *Service) housekeepingLoop(ctx context.Context) {
 	jobs.Run(ctx, schedule.Job{Name: "handoff-upkeep", Run: svc.KeepHouse, Poll: svc.cfg.KeepHouse, Wake: svc.housekeeping})
 }
 
-// KeepHouse does the maintenance that is due: it rotates this node's encryption key, writes the audit log's hash to the ledger, and
-// deletes expired case file exports and old keys. It does nothing while this node's copy of the ledger contradicts the
-// events applied so far, or is catching up after a restore. Run calls it regularly.
+// KeepHouse does the maintenance that is due: it rotates this node's encryption key, writes the audit log's hash to the ledger, which
+// renews the Lease, and deletes expired case file exports and old keys. It does nothing while this node's copy of the ledger
+// contradicts the events applied so far, or is catching up after a restore. Run calls it regularly.
 func (svc *Service) KeepHouse(ctx context.Context) error {
 	if svc.replica.Diverged.Load() || svc.replica.Restored.Load() {
 		return nil
@@ -176,6 +173,7 @@ func (svc *Service) KeepHouse(ctx context.Context) error {
 	// The maintenance jobs do not depend on each other, so each one runs even if an earlier one has failed.
 	rotateErr := svc.sealKeys.RotateIfOld(ctx)
 	anchorErr := svc.anchorIfDue(ctx)
+	silenceErr := svc.saveSilence(ctx)
 	dropErr := svc.dropExpired(ctx)
 	destroyErr := svc.sealKeys.DestroyOldKeys(ctx)
 	var readdressErr error
@@ -184,5 +182,5 @@ func (svc *Service) KeepHouse(ctx context.Context) error {
 		// new ledger event, which may be a day away, and a delivered reminder does not prove that they were fetched.
 		readdressErr = svc.changes.ReaddressLate(ctx)
 	}
-	return errors.Join(rotateErr, anchorErr, dropErr, destroyErr, readdressErr)
+	return errors.Join(rotateErr, anchorErr, silenceErr, dropErr, destroyErr, readdressErr)
 }

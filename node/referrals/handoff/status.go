@@ -74,6 +74,8 @@ type Status struct {
 	Late      int                            `json:"late"`            // cases that what was written here is still to follow
 	Waiting   map[domain.BalaiCode]time.Time `json:"waiting"`         // Oldest, by whom it is for; "" for the federation
 	KeyAge    time.Duration                  `json:"keyAge"`          // of the sealing key in force
+
+	Lease LeaseState `json:"-"`
 }
 
 // Status returns the current state of the service.
@@ -86,6 +88,10 @@ func (svc *Service) Status() (s Status, err error) {
 		}
 		return nil
 	})
+	if err != nil {
+		return s, err
+	}
+	s.Lease, err = svc.leaseState()
 	if err != nil {
 		return s, err
 	}

@@ -250,6 +250,8 @@ func TestTransferThatEndsWithoutHandoverThawsTheCase(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
 				w := newWorld(t, 2, "MGL", "SRK", "GWA")
 				mgl, srk := w.balai["MGL"], w.balai["SRK"]
+				mgl.configure = func(cfg *handoff.Config) { cfg.AnchorEvery = oneDay } // as shipped, so that its lease outlasts the deadline
+				mgl.restart()
 				id := mgl.open("SRK")
 				h := mgl.offer(letter("SRK", id))
 				srk.sees(h, "offered")

@@ -631,11 +631,16 @@ func (w *world) motion(handle string, to domain.BalaiCode) (m ledger.Motion, a l
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	officer := seedKey("officer")
 	w.view(func(v ledger.View) {
 		m = v.MotionFor(ledger.Reassign, ledger.CaseOf(id), ledger.ContentOf(&ledger.ReassignBody{To: ledger.NodeID(to)}))
 	})
+	return m, approvalOf(m)
+}
+
+// approvalOf is the signature of the only officer.
+func approvalOf(m ledger.Motion) (a ledger.Approval) {
+	officer := seedKey("officer")
 	a.Officer = ledger.KeyIDOf(officer.Public().(ed25519.PublicKey))
 	copy(a.Sig[:], ed25519.Sign(officer, m.Bytes()))
-	return m, a
+	return a
 }

@@ -111,6 +111,7 @@ type Tuning struct {
 	Silence        time.Duration      // how long a balai may be silent before the node reports it; 0: as the profile says
 	Behind         uint64             // ledger entries that may be missing before the node reports it; 0: the default
 	LedgerVersion  uint16             // with which a new federation begins; 0: ledger.Initial
+	HidesLeaseFlag bool               // gossip does not say that the node renews its lease, so the others take it for release 1.1
 	System         System
 	Network        link.Network // on which the node dials and listens
 

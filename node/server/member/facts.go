@@ -130,6 +130,8 @@ func groupFacts(st replication.Status, handoffs handoff.Status, now time.Time) *
 		Votes:      st.Voter,
 		Event:      st.Event,
 		Applied:    -1,
+		LeaseAge:   handoffs.Lease.Age,
+		LeaseOver:  handoffs.Lease.Expired,
 		Restoring:  handoffs.Restoring,
 		Foreign:    handoffs.Diverged,
 		Unanswered: st.Unanswered,

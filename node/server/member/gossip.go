@@ -57,6 +57,7 @@ func (rt *FederationRuntime) startGossip() error {
 	rt.workers.Go(func() { rt.keepStatements(gossip, conf.Statements) })
 	rt.workers.Go(func() { rt.followGossip(gossip) })
 	rt.workers.Go(rt.askVersionsDaily)
+	rt.workers.Go(rt.keepSightings)
 	rt.workers.Go(func() { rt.rollCall.run(rt) })
 	rt.workers.Go(func() { rt.spreadRelays(gossip) })
 	return nil

@@ -203,6 +203,9 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 		}
 		return nil
 	})
+	if err == nil && act == ledger.Reassign {
+		return out, c.checkOwnerIsUnseen(out.Subject, *out.matter.Terms)
+	}
 	if err != nil || act != ledger.Switch || out.needless {
 		return out, err
 	}

@@ -43,6 +43,33 @@ func reassignable(v ledger.View, state ledger.FederationState, s ledger.Subject,
 	return nil
 }
 
+// checkOwnerIsUnseen refuses to reassign a case that its balai may still be editing under the rule of release 1.1.
+// That is no rule of the ledger, and the officers can overrule it.
+func (rt *FederationRuntime) checkOwnerIsUnseen(s ledger.Subject, terms membership.MotionTerms) error {
+	if s.Kind != ledger.OfCase || terms.EvenIfSeen {
+		return nil
+	}
+	var custody ledger.Custody
+	err := rt.ledger.View(func(v ledger.View) error {
+		custody, _ = v.Custody(s.ID())
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	seen, err := rt.lastSeenWithOldLease(custody.Owner)
+	if err != nil {
+		return err
+	}
+	if seen.IsZero() || domain.Since(rt.votersTime(), seen) >= ledger.Lease {
+		return nil
+	}
+	return domain.Conflict.Because(
+		"%s was seen on %s with release 1.1 or earlier, and may still edit its cases: wait until 15 days after that. "+
+			"If its server is destroyed, make a new request with --even-if-seen",
+		custody.Owner, seen.UTC().Format("2006-01-02 15:04 UTC"))
+}
+
 // Estate lists what a balai answers for, which officers reassign if it is lost.
 func (m *Member) Estate(_ context.Context, code domain.BalaiCode) (out membership.Estate, err error) {
 	c, err := m.connected()
@@ -50,6 +77,10 @@ func (m *Member) Estate(_ context.Context, code domain.BalaiCode) (out membershi
 		return out, err
 	}
 	gone := ledger.NodeID(code)
+	out.Seen, err = c.lastSeenWithOldLease(gone)
+	if err != nil {
+		return out, err
+	}
 	err = c.checkMembers(func(v ledger.View) error {
 		if _, known := v.Member(gone); !known {
 			return domain.NotFound.Because("there is no balai %s in the federation", code)
@@ -88,5 +119,8 @@ func (m *Member) Estate(_ context.Context, code domain.BalaiCode) (out membershi
 		}
 		return nil
 	})
+	if free := out.Seen.Add(ledger.Lease); !out.Seen.IsZero() && free.After(out.Free) {
+		out.Free = free
+	}
 	return out, err
 }

@@ -158,7 +158,7 @@ func (c *Cluster) oneCustodian() (holders map[string][]holding) {
 		}
 		if e.Epoch > epoch[e.Handle] {
 			owner[e.Handle] = e.From
-			if e.Stage == "received" {
+			if e.Stage == "received" || e.Act == "reassign" {
 				owner[e.Handle] = e.To
 			}
 		}

@@ -25,6 +25,7 @@ func StartYear(t testing.TB, adjust func(*datadir.Config), year *simyear.Year) (
 	t.Helper()
 	var offset atomic.Int64
 	renewed := year.First.At(7)
+	leased := renewed
 	offset.Store(int64(time.Until(renewed)))
 	var codes []string
 	for _, b := range year.Balai {
@@ -45,8 +46,9 @@ func StartYear(t testing.TB, adjust func(*datadir.Config), year *simyear.Year) (
 	}
 	env.SetClock = func(_ context.Context, now time.Time) error {
 		offset.Store(int64(time.Until(now)))
-		if len(c.Balai) > 1 && now.Sub(c.Balai[0].LedgerTime().Ledger) > handoff.Lease-2*day {
-			c.waitForLedgerTime(now)
+		if len(c.Balai) > 1 && now.Sub(leased) > handoff.Lease-3*day {
+			leased = now
+			c.waitForLeases(now)
 		}
 		if now.Sub(renewed) > tokenRenewal {
 			renewed = now
@@ -59,10 +61,10 @@ func StartYear(t testing.TB, adjust func(*datadir.Config), year *simyear.Year) (
 	return c, simyear.NewClerk(year, env)
 }
 
-// waitForLedgerTime keeps the nodes from taking the skipped days for an outage.
-func (c *Cluster) waitForLedgerTime(now time.Time) {
+// waitForLeases keeps the nodes from taking the skipped days for an outage.
+func (c *Cluster) waitForLeases(now time.Time) {
 	for _, b := range c.Balai {
-		c.WaitFor(b.Code+" to hear the ledger's time", func() bool { return now.Sub(b.LedgerTime().Ledger) < day })
+		c.WaitFor(b.Code+" to renew its lease", func() bool { return now.Sub(b.Member(b.Code).Heard) < 2*day })
 	}
 }
 

@@ -37,6 +37,7 @@ var _ = settings(
 	Setting{ID: "restored", Row: "handoff.restoration, store.Restored"},
 	Setting{ID: "replaced", Row: "access.Replacement"},
 	Setting{ID: "not kept: left", Row: "member.departure"},
+	Setting{ID: "not kept: members last seen", Row: "map[ledger.NodeID]time.Time"},
 )
 
 // Backups, backup peers and revocations.
@@ -103,6 +104,7 @@ var _ = settings(
 var _ = settings(
 	Setting{ID: "erased handoff ", Prefix: true, Row: "bool"},
 	Setting{ID: "handoff cursor", Row: "replica.Cursor"},
+	Setting{ID: "not kept: ledger silence", Row: "handoff.savedSilence"},
 	Setting{ID: "sealing keys", Row: "sealkeys.keyList"},
 	Setting{ID: "key", Row: "sealkeys.sealingKey"},
 	Setting{ID: "outbox counter", Row: "uint64"},

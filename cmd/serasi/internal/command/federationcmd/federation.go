@@ -177,7 +177,8 @@ func (a Commands) memberSuccessor() *cobra.Command {
 // reassignFlags is what is to become of the cases of a balai that is gone.
 type reassignFlags struct {
 	vote
-	to, one string
+	to, one    string
+	evenIfSeen bool
 }
 
 func (a Commands) ReassignCommand() *cobra.Command {
@@ -197,6 +198,9 @@ func (a Commands) ReassignCommand() *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&h.to, "to", "", a.T("balai yang menerima semua kasusnya", "balai that gets all the cases"))
 	f.StringVar(&h.one, "only", "", a.T("hanya kasus atau rujukan dengan id ini", "only the case or handoff with this id"))
+	f.BoolVar(&h.evenIfSeen, "even-if-seen", false, a.T(
+		"jangan menunggu sejak balai dengan rilis 1.1 terakhir terlihat; hanya bila servernya musnah",
+		"do not wait from when a balai with release 1.1 was last seen; only if its server is destroyed"))
 	return cmd
 }
 
@@ -215,6 +219,10 @@ func (a Commands) reassign(ctx context.Context, c *client.Client, code string, h
 		return nil
 	}
 	if h.dry {
+		if !e.Seen.IsZero() {
+			a.Tell(a.T("%s menjalankan rilis 1.1 atau sebelumnya, jadi waktu tunggu juga dihitung sejak terakhir terlihat: %s.",
+				"%s runs release 1.1 or earlier, so the wait also counts from when it was last seen: %s."), code, a.Time(e.Seen))
+		}
 		a.Tell(a.T("Terakhir terhubung %s; boleh sejak %s. Tidak ada yang diubah.",
 			"Last heard %s; possible from %s on. Nothing was changed."), a.Time(e.Heard), a.Time(e.Free))
 		return nil
@@ -247,7 +255,8 @@ func (a Commands) planReassignment(e client.Estate, h reassignFlags) (matters []
 			return nil, exit.Usagef("--to", a.T("kasus %s tidak pernah dikirim balai lain: sebutkan penerimanya", "case %s was never sent by another balai: say who gets it"), x.Case)
 		}
 		rows = append(rows, []string{a.T("kasus", "case"), x.Case, to})
-		matters = append(matters, client.Matter{Act: "reassign", Terms: &client.MotionTerms{Case: x.Case, To: to}})
+		terms := client.MotionTerms{Case: x.Case, To: to, EvenIfSeen: h.evenIfSeen}
+		matters = append(matters, client.Matter{Act: "reassign", Terms: &terms})
 	}
 	for _, x := range e.Referrals {
 		if h.one != "" && h.one != x.Handoff {

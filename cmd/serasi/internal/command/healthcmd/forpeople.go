@@ -63,8 +63,11 @@ func (a Commands) aloneWords(c health.Checkup) string {
 		return fmt.Sprintf(a.T("Tanpa balai lain, server ini dapat bekerja %d hari lagi. Sesudah itu disknya penuh.",
 			"Without the other balai, this node could work for %d more days. Then its disk would be full."), c.Alone.Days)
 	}
-	return fmt.Sprintf(a.T("Tanpa balai lain, server ini dapat bekerja %d hari lagi. Sesudah itu perlu sinkronisasi.",
-		"Without the other balai, this node could work for %d more days. Then they must confirm which cases are still its own."),
+	return fmt.Sprintf(a.T(
+		"Tanpa balai lain, server ini dapat bekerja %d hari lagi. Sesudah itu kasus yang pernah diserahkan atau ditawarkan "+
+			"hanya dapat diberi catatan susulan. Membaca, penerimaan, obat, dan semua kasus lain tetap berjalan.",
+		"Without the other balai, this node could work for %d more days. Then cases that were ever transferred or offered "+
+			"take only addenda, and no edits. Reading, intake, medicines and all other cases go on."),
 		c.Alone.Days)
 }
 

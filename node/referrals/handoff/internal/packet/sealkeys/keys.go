@@ -100,7 +100,7 @@ func (svc *Rotator) Keys() envelope.Keyring {
 // or is not here because this node was restored from a backup.
 func (svc *Rotator) RotateIfOld(ctx context.Context) error {
 	self, ok, err := svc.cfg.Replica.Member(svc.cfg.Balai)
-	if err != nil || !ok || self.Standing != ledger.Active || !svc.isThisIncarnation(self) {
+	if err != nil || !ok || self.Standing != ledger.Active || !svc.IsThisIncarnation(self) {
 		return err
 	}
 	here := svc.Keys()(self.SealKey()) != nil
@@ -110,9 +110,9 @@ func (svc *Rotator) RotateIfOld(ctx context.Context) error {
 	return svc.newSealKey(ctx, self, here)
 }
 
-// isThisIncarnation is false until the ledger here has this node's restore, which brings a sealing key of its own.
+// IsThisIncarnation is false until the ledger here has this node's restore, which brings a sealing key of its own.
 // A key that overtook that one would have it destroyed before it comes into force.
-func (svc *Rotator) isThisIncarnation(self ledger.Member) bool {
+func (svc *Rotator) IsThisIncarnation(self ledger.Member) bool {
 	return svc.cfg.Incarnation == ledger.RaftID{} || self.Raft == svc.cfg.Incarnation
 }
 
@@ -167,7 +167,7 @@ func (svc *Rotator) newSealKey(ctx context.Context, self ledger.Member, here boo
 // sealed to them, on whatever disk a copy lies, cannot be opened from then on.
 func (svc *Rotator) DestroyOldKeys(ctx context.Context) error {
 	self, ok, err := svc.cfg.Replica.Member(svc.cfg.Balai)
-	if err != nil || !ok || !svc.isThisIncarnation(self) {
+	if err != nil || !ok || !svc.IsThisIncarnation(self) {
 		return err
 	}
 	if behind, err := svc.cfg.Replica.Behind(); err != nil || behind {
