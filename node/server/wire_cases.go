@@ -93,6 +93,7 @@ func (n *Node) openCaseFile() (err error) {
 	// Cases and handoffs call each other, and the handoffs are opened second. These closures read n.handoffs only
 	// when a use case runs. A method value would bind the nil that the field holds now.
 	conf.CheckEditable = func(c domain.Case) error { return n.handoffs.Editable(c) }
+	conf.CheckNotArchived = func(c domain.Case) error { return n.handoffs.CheckNotArchived(c) }
 	conf.IsCustodyInDoubt = func(c domain.Case) bool { return n.handoffs.MayBeOutdated(c) }
 	conf.RecordReturn = func(tx domain.Tx, h domain.HandoffID) error { return n.handoffs.NoteBack(tx, h) }
 	conf.LateEntriesReceiver = func(tx domain.Tx, c domain.Case) domain.BalaiCode { return n.handoffs.Went(tx, c) }

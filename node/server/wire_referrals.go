@@ -91,6 +91,7 @@ func (n *Node) openHandoffs() (err error) {
 		Timing:       handoff.Timing{MaxBackoff: f.Config.Tuning.RetryAtMost},
 
 		Incarnation:    f.ID.Raft,
+		OwnStanding:    n.member.OwnStanding,
 		EndStay:        n.cases.EndStay,
 		MedicineAccess: n.cases.Assistance().MedicineAccess,
 		Preconnect:     n.member.Preconnect,

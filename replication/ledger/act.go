@@ -25,7 +25,7 @@ const (
 	Resume   Act = 17 // The ledger itself lets a temporarily barred balai take part again when its time is over.
 	Reassign Act = 18 // The federation's officers give a case to another balai, because the responsible one has long been silent.
 	Recover  Act = 19 // The federation's officers let one surviving node start a new Raft group after most voters were lost.
-	Leave    Act = 20 // A balai that has no case and no open transfer or referral in the ledger leaves the federation.
+	Leave    Act = 20 // A balai that has no open case, transfer or referral leaves the federation.
 	SetBack  Act = 21 // The federation's officers reset the ledger's time to the voters' clocks after it has jumped ahead.
 	Void     Act = 22 // The federation's officers invalidate what a balai's replaced keys signed from a given ledger event on.
 )
@@ -114,7 +114,7 @@ const (
 	OverBudget     Reason = 8  // The balai has sent more commands than its rate limit allows for now.
 	NotYet         Reason = 9  // The command depends on something that is not in the ledger yet.
 	TooManyOpen    Reason = 10 // The balai has too many open invitations, or an officer too many decisions that still lack signatures.
-	StillNeeded    Reason = 11 // The balai cannot leave: it has a case or an open transfer or referral, or is the only voter.
+	StillNeeded    Reason = 11 // The balai cannot leave: it has an open handoff or, before version 6, a case, or is the only voter.
 
 	Malformed       Reason = 32
 	WrongFederation Reason = 33

@@ -224,6 +224,9 @@ func TestGolden(t *testing.T) {
 	fewer := shrunk(t)
 	files["shrink-entries.txt"] = lines(fewer.entries)
 	files["shrink-state.txt"] = table(fewer.state.View)
+	ended := endings(t)
+	files["endings-entries.txt"] = lines(ended.entries)
+	files["endings-state.txt"] = table(ended.state.View)
 	for name, got := range files {
 		if *update {
 			if err := os.MkdirAll(goldenDir, 0o755); err != nil {
@@ -261,7 +264,7 @@ func TestGoldenReplays(t *testing.T) {
 		}
 	}
 	restored.same(t, applied)
-	for _, story := range []string{"recovered", "setback", "void", "shrink"} {
+	for _, story := range []string{"recovered", "setback", "void", "shrink", "endings"} {
 		after := newRows()
 		for i, e := range unlines(t, golden(t, story+"-entries.txt")) {
 			if r, err := ledger.New(after, nil).Apply(e); err != nil || r.Refused != 0 {

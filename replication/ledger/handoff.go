@@ -2,9 +2,9 @@ package ledger
 
 import "time"
 
-// Lease is how long the balai that is responsible for a case must have been silent before the federation's
-// officers may give the case to another balai. A node that has applied nothing new for 14 days lets staff only add
-// to its cases and not edit them, so two balai never edit one case. The fifteenth day allows for wrong clocks.
+// Lease is how long the balai that is responsible for a case must have been silent before the federation's officers may
+// give the case to another balai. 14 days after its own last command, a node lets staff only add to its cases and not
+// edit them, so two balai never edit one case. The fifteenth day allows for wrong clocks.
 const Lease = 15 * 24 * time.Hour
 
 // KeepLastMessage is how long the ledger keeps the last encrypted message of an ended transfer or referral if nobody reads it.

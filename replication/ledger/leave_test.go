@@ -83,6 +83,91 @@ func TestReferralOfABalaiThatIsGone(t *testing.T) {
 	w.consistent()
 }
 
+// referralStages are those without a deadline, and the steps of the destination that lead there.
+var referralStages = []struct {
+	steps []ledger.Act
+	end   ledger.Stage
+}{
+	{[]ledger.Act{ledger.Accept}, ledger.Lapsed},
+	{[]ledger.Act{ledger.Accept, ledger.Start}, ledger.Lapsed},
+	{[]ledger.Act{ledger.Accept, ledger.Start, ledger.Hold}, ledger.Lapsed},
+	{[]ledger.Act{ledger.Accept, ledger.Report}, ledger.Closed},
+}
+
+// withReferralsOfMGL is a ledger of version 5 in which SRK has a case from GWA, and a referral from MGL in each of referralStages.
+func withReferralsOfMGL(t tb) *world {
+	w := found(t, "MGL", "SRK", "GWA")
+	w.switchTo(5)
+	w.must(w.offer(9, "GWA", "SRK", 7))
+	w.must(w.step(9, "SRK", ledger.Accept, ledger.StepBody{}), nil)
+	w.must(w.step(9, "SRK", ledger.Receive, receipt(7)), nil)
+	for i, stage := range referralStages {
+		id := byte(i + 1)
+		w.must(w.offerOf(id, "MGL", w.referralTerms("SRK")))
+		for _, act := range stage.steps {
+			w.must(w.step(id, "SRK", act, ledger.StepBody{}), nil)
+		}
+	}
+	return w
+}
+
+// endings is a ledger in which all happens that version 6 has brought.
+func endings(t tb) *world {
+	w := withReferralsOfMGL(t)
+	w.must(w.verdict("GWA", ledger.Revoke, "MGL", w.officers...), nil)
+	w.switchTo(6)
+	for i := range referralStages {
+		w.must(w.release("GWA", byte(i+1), w.officers...), nil)
+	}
+	w.must(w.leave("SRK"), nil)
+	return w
+}
+
+func TestAReferralWhoseSenderIsOutCanBeEnded(t *testing.T) {
+	w := withReferralsOfMGL(t)
+	w.must(w.verdict("GWA", ledger.Revoke, "MGL", w.officers...), nil)
+	w.refused(w.release("GWA", 1, w.officers...), nil, ledger.LeaseNotOver) // version 5 keeps its rules
+	w.refused(w.release("GWA", 4, w.officers...), nil, ledger.NotNow)
+	w.switchTo(6)
+	for i, stage := range referralStages {
+		id := byte(i + 1)
+		w.refused(w.leave("SRK"), nil, ledger.StillNeeded)
+		w.refused(w.release("GWA", id, w.officers[0]), nil, ledger.TooFewOfficers)
+		w.must(w.release("GWA", id, w.officers...), nil)
+		if got := w.handoff(id).Stage; got != stage.end {
+			t.Errorf("after %v it ends as %v, want %v", stage.steps, got, stage.end)
+		}
+		w.refused(w.release("GWA", id, w.officers...), nil, ledger.NotNow)
+	}
+	w.must(w.leave("SRK"), nil)
+	w.consistent()
+}
+
+func TestAReferralOfAMemberIsNotEndedEarly(t *testing.T) {
+	w := withReferralsOfMGL(t)
+	w.switchTo(6)
+	w.must(w.verdict("GWA", ledger.Suspend, "MGL", w.officers...), nil)
+	w.refused(w.release("GWA", 1, w.officers...), nil, ledger.LeaseNotOver)
+	w.refused(w.release("GWA", 4, w.officers...), nil, ledger.NotNow)
+}
+
+func TestABalaiLeavesWithItsCasesFromVersion6(t *testing.T) {
+	w := found(t, "MGL", "SRK", "GWA")
+	w.switchTo(5)
+	w.must(w.offer(1, "MGL", "SRK", 7))
+	w.must(w.step(1, "SRK", ledger.Accept, ledger.StepBody{}), nil)
+	w.must(w.step(1, "SRK", ledger.Receive, receipt(7)), nil)
+	w.refused(w.leave("SRK"), nil, ledger.StillNeeded)
+	w.switchTo(6)
+	w.must(w.leave("SRK"), nil)
+	if c, _ := w.state.Custody(w.handoff(1).Case); c.Owner != "SRK" {
+		t.Errorf("the ledger names %q for the case", c.Owner)
+	}
+	w.pass(ledger.Lease) // the case is not lost to the others
+	w.must(w.reassign("GWA", 7, "MGL", w.officers...), nil)
+	w.consistent()
+}
+
 // What lies above the version in force is answered alike by a binary that knows
 // it and by one that does not.
 func TestNotInForceYet(t *testing.T) {

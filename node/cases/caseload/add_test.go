@@ -270,6 +270,38 @@ func TestWhoLooked(t *testing.T) {
 	}
 }
 
+func TestAnArchivedCaseIsReadButNotChanged(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	open, closed := furnished(t, d, false), furnished(t, d, true)
+	d.conf.CheckNotArchived = func(c domain.Case) error {
+		if c.ID == open.ID || c.ID == closed.ID {
+			return domain.Frozen.Because("this balai has left")
+		}
+		return nil
+	}
+	var err error
+	d.Cases, err = caseload.New(d.conf)
+	ok(t, err)
+	ok(t, d.Rebuild(ctx, nil))
+	for name, u := range useCases() {
+		on := open
+		if name == "Reopen" {
+			on = closed
+		}
+		before, err := d.Get(ctx, worker, on.ID)
+		ok(t, err)
+		on = before.Case
+		_, refusal := u.call(d, on)
+		after, err := d.Get(ctx, worker, on.ID)
+		ok(t, err)
+		if isConsent := strings.Contains(name, "Consent"); isConsent {
+			ok(t, refusal) // the person's rights go on
+		} else if after.Case.Revision != on.Revision {
+			t.Errorf("%s has changed the case", name)
+		}
+	}
+}
+
 func TestWhatTheLedgerDoesNotLet(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := furnished(t, d, false)

@@ -87,7 +87,8 @@ func (f *caseTx) undoDeath() error {
 	if err := f.tx.Delete(table.Deaths, string(f.c.ID), string(f.c.ID)); err != nil {
 		return err
 	}
-	if isClosedByDeath(f.c) {
+	// The death may have been taken back in another case of the person, which must not reopen an archived one.
+	if isClosedByDeath(f.c) && f.checkNotArchived(f.c) == nil {
 		if err := f.takeBackClosure(""); err != nil {
 			return err
 		}

@@ -71,6 +71,10 @@ type Config struct {
 	// store. nil: always.
 	CheckEditable func(c domain.Case) error
 
+	// CheckNotArchived returns an error if staff may only read and erase c, because this balai has left the federation.
+	// Unlike CheckEditable, it also ends addenda and records of care. It must be quick and not ask the store. nil: never.
+	CheckNotArchived func(c domain.Case) error
+
 	// IsCustodyInDoubt reports whether c may have been offered or handed over without this node knowing it,
 	// as after a restore. It must be quick. nil: never.
 	IsCustodyInDoubt func(c domain.Case) bool

@@ -54,6 +54,7 @@ type caseTx struct {
 
 	alreadyWaits  bool // of a new case: see domain.Intake
 	isBeingOpened bool // this transaction has created the case
+	isNoEdit      bool // it records a consent or a task, which an archived case takes too
 
 	whyAidChanges string // see aidLog
 
@@ -155,6 +156,12 @@ func (f *caseTx) Save(touched bool) error {
 	if !changed && !touched {
 		return nil
 	}
+	// Every write of staff ends here, whichever use case it began in.
+	if f.by != "" && !f.isNoEdit {
+		if err := f.checkNotArchived(f.was); err != nil {
+			return err
+		}
+	}
 	if changed {
 		f.c.Version++
 	}
@@ -242,7 +249,11 @@ func (f *caseTx) Step(s domain.HistoryEntry) error {
 
 // write is Guard.WriteCase for a change of the case itself.
 func (cs *Cases) write(ctx context.Context, by domain.Actor, act domain.Action, what string, id domain.CaseID, f func(*caseTx) error) error {
-	return cs.cfg.WriteCase(ctx, by, act, what, id, func(r *domain.GuardedTx, c domain.Case) error { return f(cs.caseIn(r, c, by.User)) })
+	return cs.cfg.WriteCase(ctx, by, act, what, id, func(r *domain.GuardedTx, c domain.Case) error {
+		file := cs.caseIn(r, c, by.User)
+		file.isNoEdit = what == ofConsents || what == ofTask
+		return f(file)
+	})
 }
 
 // read returns what f makes of a case that by may read, once the line is durable.

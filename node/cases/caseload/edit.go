@@ -134,6 +134,13 @@ func (cs *Cases) ledgerAllows(c domain.Case) error {
 	return cs.cfg.CheckEditable(c)
 }
 
+func (cs *Cases) checkNotArchived(c domain.Case) error {
+	if cs.cfg.CheckNotArchived == nil {
+		return nil
+	}
+	return cs.cfg.CheckNotArchived(c)
+}
+
 // assignable returns nil if c is here or on its way: somebody must look after
 // it while it may not be edited.
 func assignable(c domain.Case) error {

@@ -135,6 +135,9 @@ type Config struct {
 	// TrailHead returns the number of entries in this node's hash-chained audit log, and the hash of the last one in hex.
 	TrailHead func(tx domain.Tx) (count uint64, hash string, err error)
 
+	// OwnStanding says whether this balai was revoked or has left. The copy of the ledger may never show that, because the
+	// members stop sending events at once. It must not use the store. If it is nil, the balai counts as active.
+	OwnStanding func() ledger.MemberStatus
 	// HoldsNoCases reports whether a node only relays connections and votes in Raft, so that no case may be sent to it.
 	// If it is nil, every node takes cases.
 	HoldsNoCases func(domain.BalaiCode) bool
@@ -239,6 +242,9 @@ func (c Config) withDefaults() Config {
 		c.MedicineAccess = func(*domain.GuardedTx, domain.Actor, domain.Case, bool) (none caseload.MedicineAccess, _ error) {
 			return none, nil
 		}
+	}
+	if c.OwnStanding == nil {
+		c.OwnStanding = func() ledger.MemberStatus { return ledger.Active }
 	}
 	if c.Outage == nil {
 		c.Outage = func(domain.BalaiCode) referral.Outage { return referral.Outage{} }

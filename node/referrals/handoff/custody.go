@@ -13,6 +13,9 @@ import (
 // before. It is Frozen if the ledger names another balai, or may do so without this
 // node knowing it: addenda stay possible, and follow the case.
 func (svc *Service) Editable(c domain.Case) error {
+	if err := svc.CheckNotArchived(c); err != nil {
+		return err
+	}
 	switch {
 	case svc.replica.Diverged.Load():
 		return domain.Unavailable.Because("the ledger of this node contradicts what it showed before; editing stops until that is resolved")

@@ -31,7 +31,8 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if !isMember || !self.Standing.MayAct() {
+	mayAct := self.Standing.MayAct() && !svc.cfg.OwnStanding().Out()
+	if !isMember || !mayAct {
 		return nil
 	}
 	lease, err := svc.leaseState()

@@ -91,7 +91,7 @@ func (svc *Service) connect() {
 	})
 	svc.obstacles = obstacles.New(obstacles.Config{
 		Base: cfg.Base, Cases: cfg.Cases, HoldsNoCases: cfg.HoldsNoCases, Releases: cfg.Releases, Records: svc.records, Replica: svc.replica,
-		Disclosure: svc.disclosure, Permissions: svc.permissions,
+		Disclosure: svc.disclosure, Permissions: svc.permissions, OwnStanding: cfg.OwnStanding,
 	})
 	svc.drafts = drafts.New(drafts.Config{
 		Base: cfg.Base, Partners: cfg.Partners, Notify: cfg.Notify, Poll: cfg.Poll, KeepHouse: cfg.KeepHouse, Records: svc.records,

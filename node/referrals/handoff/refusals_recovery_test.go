@@ -2,6 +2,7 @@ package handoff_test
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -43,6 +44,44 @@ func TestALostCommandWaitsForTheBudget(t *testing.T) {
 	if taken, _, err := handoff.ReplayLost(t.Context(), disk, propose); taken != 1 {
 		t.Errorf("later, %d commands are taken: %v", taken, err)
 	}
+}
+
+func TestALostCommandWaitsOutASuspensionOnlyAtItsOwnBalai(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "offered")
+		var offer ledger.Proposal
+		s.view(func(v ledger.View) {
+			events := v.Since(0, 100)
+			offer.Signed = events[slices.IndexFunc(events, func(e ledger.Event) bool { return e.Act == ledger.Offer })].Signed
+		})
+		keeps := func(b *balai, why ledger.Reason) bool {
+			disk := store{b.disk, &life{}}
+			s.wantError(disk.Update(t.Context(), func(tx domain.Tx) error { return handoff.Rewind(tx, []ledger.Proposal{offer}) }), nil)
+			answer := ledger.Result{Refused: why}
+			propose := func(ledger.Proposal) (ledger.Result, error) { return answer, nil }
+			_, _, refusal := handoff.ReplayLost(t.Context(), disk, propose)
+			answer = ledger.Result{}
+			taken, _, err := handoff.ReplayLost(t.Context(), disk, propose)
+			s.wantError(err, nil)
+			s.wantEqual("the first try asks for another", errors.Is(refusal, domain.Unavailable), taken == 1)
+			return taken == 1
+		}
+		s.wantEqual("kept while its sender is suspended", keeps(s.srk, ledger.ActorSuspended), true)
+		s.wantEqual("kept while its destination is suspended", keeps(s.mgl, ledger.PeerNotActive), true)
+		s.wantEqual("kept by a third balai", keeps(s.gwa, ledger.PeerNotActive), false)
+		s.wantEqual("kept after a final refusal", keeps(s.mgl, ledger.CaseMoved), false)
+	})
+}
+
+func TestACaseThatIsNotHereCountsAsUnclosed(t *testing.T) {
+	wait.Bubble(t, func(t *testing.T) {
+		s := transferAt(t, "received")
+		s.wantEqual("at its former balai", must(s.mgl.service.CountUnclosedCustodies()), 0)
+		s.wantEqual("at its balai", must(s.srk.service.CountUnclosedCustodies()), 1)
+		s.pass(ledger.Lease + time.Hour)
+		s.reassign(s.handle, "GWA")
+		s.wantEqual("at a balai without the file", must(s.gwa.service.CountUnclosedCustodies()), 1)
+	})
 }
 
 func TestAnOvertakenPullDoesNotTurnTheCursorBack(t *testing.T) {

@@ -105,9 +105,9 @@ func Rewind(tx domain.Tx, lost []ledger.Proposal) error {
 	return tx.Put(table.Settings, domain.NodeOwner, restoredRow, restoration{Returned: true})
 }
 
-// ReplayLost passes the commands that the federation lost to say, in order, and deletes each
-// once it is answered. A refusal is an answer: somebody has acted otherwise since. It stops at
-// the first error, and resumes there when called again.
+// ReplayLost passes the commands that the federation lost to say, in order, and deletes each once it is answered. A final
+// refusal is an answer: somebody has acted otherwise since. It stops at the first error or at a refusal that is worth
+// waiting out, and resumes there when called again. say must turn PeerNotActive into a final refusal if that balai is gone.
 func ReplayLost(
 	ctx context.Context, store domain.Store, say func(ledger.Proposal) (ledger.Result, error),
 ) (taken, refused int, err error) {
@@ -126,14 +126,15 @@ func ReplayLost(
 			return taken, refused, err
 		}
 		r, err := say(next.said)
-		switch {
-		case err != nil:
+		if err != nil {
 			return taken, refused, err
-		case r.Refused == ledger.OverBudget:
-			return taken, refused, domain.Unavailable.Because("the ledger takes no more of a balai just now")
-		case r.Refused == ledger.NotRefused:
+		}
+		if err := waitFor(store, next.said, r.Refused); err != nil {
+			return taken, refused, err
+		}
+		if r.Refused == ledger.NotRefused {
 			taken++
-		default:
+		} else {
 			refused++
 		}
 		err = store.Update(ctx, func(tx domain.Tx) error { return tx.Delete(table.Outbox, saidOwner, next.id) })
@@ -141,6 +142,36 @@ func ReplayLost(
 			return taken, refused, err
 		}
 	}
+}
+
+// waitFor returns Unavailable if a lost command must be sent again later, because its refusal ends by itself.
+//
+// The node cannot return meanwhile, so it waits out a suspension only for its own handoffs. The balai of any other handoff
+// have its commands too. The remaining temporary refusals, such as UnknownKey, would need a decision that was itself lost.
+func waitFor(store domain.Store, p ledger.Proposal, why ledger.Reason) error {
+	if why == ledger.OverBudget {
+		return domain.Unavailable.Because("the ledger takes no more of a balai just now")
+	}
+	if why != ledger.ActorSuspended && why != ledger.PeerNotActive {
+		return nil
+	}
+	command, err := ledger.DecodeCommand(p.Bytes)
+	if err != nil {
+		return err
+	}
+	if command.Subject.Kind != ledger.OfHandoff {
+		return nil
+	}
+	return store.View(func(tx domain.Tx) error {
+		_, isOurs, err := record.Load(tx, domain.HandoffID(command.Subject.ID().String()))
+		if err != nil {
+			return err
+		}
+		if isOurs {
+			return domain.Unavailable.Because("a lost command of this balai's handoffs waits until a suspension has ended")
+		}
+		return nil
+	})
 }
 
 // loadPast reads what Rewind wrote, if a return is not over yet.

@@ -141,6 +141,9 @@ func (svc *Service) pullAndReaddress(ctx context.Context, readdressedAt *uint64)
 	if err := svc.Pull(ctx); err != nil {
 		return err
 	}
+	if err := svc.endOffersIfRevoked(ctx); err != nil {
+		return err
+	}
 	newest := svc.newestEvent.Load()
 	isCatchingUp := svc.replica.Writable() != nil
 	if newest == *readdressedAt || isCatchingUp {

@@ -54,6 +54,10 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 	for _, kind := range work {
 		unfinished = append(unfinished, string(kind))
 	}
+	unclosed, err := rt.deps.Handoffs.CountUnclosedCustodies()
+	if err != nil {
+		return out, err
+	}
 	after := rt.outlookOf(ledger.Leave, membership.Matter{Code: id.Balai()})
 	err = rt.ledger.View(func(v ledger.View) error {
 		state, _ := v.Realm()
@@ -64,17 +68,21 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 		out.Standing, out.Voter, out.Address = m.Standing.String(), m.Voter, m.Addr
 		out.Cases, out.Handoffs = countHeld(v, id.Code)
 		out.Keys = keysOf(v, m, id)
+		needs := ledger.MinVersion(ledger.Leave, ledger.OfMember)
+		if out.Cases > 0 && unclosed == 0 {
+			needs = ledger.EndingsVersion
+		}
 		for _, why := range []struct {
 			is   bool
 			word string
 		}{
-			{out.Cases > 0, "cases"},
+			{unclosed > 0, "cases"},
 			{out.Files > 0, "files"},
 			{m.Successor != "" && states[domain.Closed] > 0, "archive"},
 			{out.Handoffs > 0, "handoffs"},
 			{out.Waiting > 0, "outbox"},
 			{soleVoter(v, m) || after.leavesNoVoter(), "voter"},
-			{state.Version < ledger.MinVersion(ledger.Leave, ledger.OfMember), "version"},
+			{state.Version < needs, "version"},
 		} {
 			if why.is {
 				out.Stays = append(out.Stays, why.word)
@@ -137,6 +145,9 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 	if err := checkMayLeave(out); err != nil {
 		return out, err
 	}
+	// The ledger takes this node's word that its cases are closed, so none may be reopened while the leave is under way.
+	m.leaving.Add(1)
+	defer m.leaving.Add(-1)
 	if err := m.record(ctx, by, "leave"); err != nil {
 		return out, err
 	}
@@ -147,10 +158,7 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 	if err != nil && !cutOff {
 		return out, err
 	}
-	row := departure{Incarnation: m.id.Raft.String(), At: m.clock().UTC()}
-	if err := m.folder.SaveSetting(context.WithoutCancel(ctx), departureRow, row); err != nil {
-		m.log.Warn("this node could not note that its balai has left, and may report that it is refused", "err", err)
-	}
+	m.saveDeparture(ctx, departure{At: m.clock().UTC()})
 	out, err = c.membership()
 	out.Standing, out.Voter = ledger.Left.String(), false // the ledger here may never hear it
 	out.Stays, out.Silent = nil, nil
@@ -163,7 +171,61 @@ const departureRow = datadir.NotKeptRow + "left"
 
 type departure struct {
 	Incarnation string    `json:"incarnation"` // a later one was admitted anew
-	At          time.Time `json:"at"`
+	At          time.Time `json:"at"`          // zero if the balai was revoked
+
+	Revoked bool `json:"revoked,omitempty"`
+}
+
+func (d departure) standing() ledger.MemberStatus {
+	if d.Revoked {
+		return ledger.Revoked
+	}
+	return ledger.Left
+}
+
+// recallDeparture reads whether this incarnation has left or was revoked.
+func (m *Member) recallDeparture() error {
+	var row departure
+	if err := m.folder.Setting(departureRow, &row); err != nil {
+		return err
+	}
+	if row.Incarnation == m.id.Raft.String() {
+		m.departure.Store(&row)
+	}
+	return nil
+}
+
+func (m *Member) saveDeparture(ctx context.Context, row departure) {
+	row.Incarnation = m.id.Raft.String()
+	m.departure.Store(&row)
+	if err := m.folder.SaveSetting(context.WithoutCancel(ctx), departureRow, row); err != nil {
+		m.log.Warn("this node could not note that its balai is no member any more, and may report that it is refused", "err", err)
+	}
+}
+
+// keepProvenDeparture stores that this balai has left or was revoked, once signed events prove it. What members
+// have told lasts only some minutes, and no restart.
+func (m *Member) keepProvenDeparture(c *FederationRuntime) {
+	if m.departure.Load() != nil {
+		return
+	}
+	switch c.provenStanding() {
+	case ledger.Revoked:
+		m.saveDeparture(c.done, departure{Revoked: true})
+	case ledger.Left:
+		m.saveDeparture(c.done, departure{At: timeOrZero(c.ledger.Status().Time)}) // no event came after the departure
+	}
+}
+
+// provenStanding returns the standing of this incarnation. A readmitted node first reads how its earlier membership
+// ended, which must not count.
+func (rt *FederationRuntime) provenStanding() ledger.MemberStatus {
+	var self ledger.Member
+	rt.ledger.Present(func(v ledger.View) { self, _ = v.Member(rt.id.Code) })
+	if self.Raft != rt.id.Raft {
+		return ledger.Active
+	}
+	return self.Standing
 }
 
 // Left returns when this balai left the federation. It is zero if it has not.
@@ -186,9 +248,25 @@ func (m *Member) Left() time.Time {
 	return timeOrZero(c.ledger.Status().Time)
 }
 
+// OwnStanding returns the standing of this balai as far as its node has proof of it, and Left also while it is leaving.
+// It reads nothing from the store, so it may be called inside a transaction.
+func (m *Member) OwnStanding() ledger.MemberStatus {
+	if row := m.departure.Load(); row != nil {
+		return row.standing()
+	}
+	if m.leaving.Load() > 0 {
+		return ledger.Left
+	}
+	c := m.Connection()
+	if c == nil {
+		return ledger.Active
+	}
+	return c.provenStanding()
+}
+
 func checkMayLeave(out membership.Membership) error {
 	switch {
-	case out.Cases+out.Handoffs+out.Waiting+out.Files > 0: // nobody could take over what only this node has
+	case slices.Contains(out.Stays, "cases"), out.Handoffs+out.Waiting+out.Files > 0: // nobody could take over what only this node has
 		return domain.Conflict.Because("this balai still answers for cases or handoffs; hand them on first")
 	case len(out.Stays) > 0 && out.Stays[0] == "archive":
 		return domain.Conflict.Because("closed cases have not moved to the successor yet; see the page /penggabungan")
@@ -196,6 +274,8 @@ func checkMayLeave(out membership.Membership) error {
 		return errOnlyVoter
 	case len(out.Stays) > 0 && out.Stays[0] == "majority":
 		return voteNeeded(out.Silent)
+	case slices.Contains(out.Stays, "version") && out.Cases > 0:
+		return errNeedsEndings
 	case len(out.Stays) > 0 && out.Stays[0] == "version":
 		return refusal(ledger.NotInForce)
 	case len(out.Stays) > 0 && slices.Contains(table.Works, table.Work(out.Stays[0])):

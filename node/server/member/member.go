@@ -29,6 +29,9 @@ type Member struct {
 
 	replaced chan struct{} // see Replaced
 
+	departure atomic.Pointer[departure] // nil while this incarnation is a member
+	leaving   atomic.Int32              // calls of Leave that have passed their checks
+
 	history historyCache
 }
 
@@ -81,6 +84,9 @@ func New(f *datadir.Folder) *Member {
 // Open connects a member that is admitted. AwaitAdmission connects any other.
 func (m *Member) Open(deps Deps) error {
 	m.deps = deps
+	if err := m.recallDeparture(); err != nil {
+		return err
+	}
 	if err := m.recallReplacement(); err != nil {
 		return err
 	}

@@ -8,39 +8,56 @@ import (
 	"serasi/replication/ledger"
 )
 
+// reassignable refuses a reassignment of a case, or the end of a service referral, that the ledger would refuse.
 func reassignable(v ledger.View, state ledger.FederationState, s ledger.Subject, to ledger.NodeID, now ledger.Time) error {
-	gone := ledger.NodeID("")
 	if s.Kind == ledger.OfHandoff {
-		h, known := v.Handoff(s.ID())
-		switch {
-		case !known:
-			return domain.NotFound.Because("the ledger does not know this handoff")
-		case state.Version < ledger.MinVersion(ledger.Reassign, ledger.OfHandoff):
-			return refusal(ledger.NotInForce)
-		case h.Kind != ledger.Referral || h.Stage != ledger.Accepted && h.Stage != ledger.InService && h.Stage != ledger.OnHold:
-			return domain.Conflict.Because("only a service referral that was accepted and has no outcome ends this way")
-		case to != h.From:
-			return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "must be the sender: the case never left it"})
-		}
-		gone = h.To
-	} else {
-		c, known := v.Custody(s.ID())
-		if !known {
-			return domain.NotFound.Because("the ledger does not know this case")
-		}
-		if c.Owner == to {
-			return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "has the case already"})
-		}
-		gone = c.Owner
+		return releasable(v, state, s.ID(), to, now)
+	}
+	c, known := v.Custody(s.ID())
+	if !known {
+		return domain.NotFound.Because("the ledger does not know this case")
+	}
+	if c.Owner == to {
+		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "has the case already"})
 	}
 	if m, known := v.Member(to); !known || m.Standing != ledger.Active {
 		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "is no active member"})
 	}
-	if now < v.Heard(gone).Add(ledger.Lease) {
-		return domain.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", gone,
-			v.Heard(gone).Time().UTC().Format("2006-01-02 15:04 UTC"))
+	return checkSilent(v, c.Owner, now)
+}
+
+func releasable(v ledger.View, state ledger.FederationState, id ledger.ID, to ledger.NodeID, now ledger.Time) error {
+	h, known := v.Handoff(id)
+	hasLostSender := v.HasLostSender(h)
+	switch {
+	case !known:
+		return domain.NotFound.Because("the ledger does not know this handoff")
+	case state.Version < ledger.MinVersion(ledger.Reassign, ledger.OfHandoff):
+		return refusal(ledger.NotInForce)
+	case !h.AwaitsOutcome() && !hasLostSender:
+		return domain.Conflict.Because("only a service referral that was accepted and has no outcome ends this way")
+	case to != h.From:
+		return domain.JoinFieldErrors(domain.FieldError{Field: "to", Words: "must be the sender: the case never left it"})
+	case hasLostSender && state.Version >= ledger.EndingsVersion:
+		return nil
 	}
-	return nil
+	notSilent := checkSilent(v, h.To, now)
+	if hasLostSender && (notSilent != nil || !h.AwaitsOutcome()) {
+		return errNeedsEndings
+	}
+	return notSilent
+}
+
+var errNeedsEndings = domain.Conflict.Because(
+	"this needs ledger version 6: upgrade all nodes, then have the federation officers sign serasi switch 6")
+
+// checkSilent refuses while the lease of a balai lasts.
+func checkSilent(v ledger.View, code ledger.NodeID, now ledger.Time) error {
+	if now >= v.Heard(code).Add(ledger.Lease) {
+		return nil
+	}
+	return domain.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", code,
+		v.Heard(code).Time().UTC().Format("2006-01-02 15:04 UTC"))
 }
 
 // checkOwnerIsUnseen refuses to reassign a case that its balai may still be editing under the rule of release 1.1.
@@ -101,19 +118,13 @@ func (m *Member) Estate(_ context.Context, code domain.BalaiCode) (out membershi
 		})
 		before := map[string]ledger.Handoff{}
 		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
-			switch {
-			case h.To != gone:
-			case h.Stage == ledger.Received && h.Ended > before[h.Case.String()].Ended:
+			isReceived := h.To == gone && h.Stage == ledger.Received
+			if isReceived && h.Ended > before[h.Case.String()].Ended {
 				before[h.Case.String()] = h
-			case h.Kind == ledger.Referral && (h.Stage == ledger.Accepted || h.Stage == ledger.InService || h.Stage == ledger.OnHold):
-				out.Referrals = append(out.Referrals, membership.HeldReferral{
-					Handoff: h.ID.String(),
-					From:    domain.BalaiCode(h.From),
-					Stage:   h.Stage.String(),
-				})
 			}
 			return true
 		})
+		out.Referrals, out.NeedVersion6 = referralsToEnd(v, gone)
 		for i, c := range out.Cases {
 			out.Cases[i].Before = domain.BalaiCode(before[c.Case].From)
 		}
@@ -123,4 +134,22 @@ func (m *Member) Estate(_ context.Context, code domain.BalaiCode) (out membershi
 		out.Free = free
 	}
 	return out, err
+}
+
+// referralsToEnd lists the service referrals that wait for a balai which is gone. It only counts those that the ledger's
+// version cannot end, so that they do not hold up a request for the others.
+func referralsToEnd(v ledger.View, gone ledger.NodeID) (list []membership.HeldReferral, needVersion6 int) {
+	state, _ := v.Realm()
+	v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
+		isOwed := h.To == gone && h.AwaitsOutcome()
+		isAbandoned := h.From == gone && v.HasLostSender(h)
+		switch {
+		case isAbandoned && state.Version < ledger.EndingsVersion:
+			needVersion6++
+		case isOwed || isAbandoned:
+			list = append(list, membership.HeldReferral{Handoff: h.ID.String(), From: domain.BalaiCode(h.From), Stage: h.Stage.String()})
+		}
+		return true
+	})
+	return list, needVersion6
 }

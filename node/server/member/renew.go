@@ -96,12 +96,36 @@ func (rt *FederationRuntime) resendLost() error {
 		if isBack {
 			return ledger.Result{Refused: ledger.NotYours}, nil
 		}
-		return rt.proposeAtLeader(p)
+		r, err = rt.proposeAtLeader(p)
+		if r.Refused == ledger.PeerNotActive && !rt.mayBecomeActive(peerNamedBy(cmd)) {
+			r.Refused = ledger.NoSuch // waiting would keep this node out for ever
+		}
+		return r, err
 	})
 	if taken+refused > 0 {
 		rt.log.Info("told the federation what it had lost", "taken", taken, "not", refused)
 	}
 	return err
+}
+
+// peerNamedBy returns the balai that must be active for the ledger to accept a command of a handoff.
+func peerNamedBy(cmd ledger.Command) ledger.NodeID {
+	switch body := cmd.Body.(type) {
+	case *ledger.OfferBody:
+		return body.To
+	case *ledger.StepBody:
+		return body.Redirect
+	}
+	return ""
+}
+
+// mayBecomeActive reports whether a balai that the leader has called inactive is only suspended. If it is active for all
+// that this node knows, the node first has to learn more.
+func (rt *FederationRuntime) mayBecomeActive(code ledger.NodeID) bool {
+	var peer ledger.Member
+	rt.ledger.Present(func(v ledger.View) { peer, _ = v.Member(code) })
+	rt.ledger.Learn()
+	return peer.Standing == ledger.Active || peer.Standing == ledger.Suspended
 }
 
 // proposeAtLeader asks one member after another until the leader takes the proposal.

@@ -53,6 +53,7 @@ func (m *Member) recallReplacement() error {
 }
 
 // watchReplacement looks for the proof whenever there is a hint, and stops the node when it has it.
+// The same questions bring a revoked node the proof of its revocation.
 func (m *Member) watchReplacement(c *FederationRuntime) {
 	news, cancel := c.ledger.Subscribe()
 	defer cancel()
@@ -63,6 +64,7 @@ func (m *Member) watchReplacement(c *FederationRuntime) {
 			m.retire(c, since)
 			return
 		}
+		m.keepProvenDeparture(c)
 		select {
 		case <-c.done.Done():
 			return

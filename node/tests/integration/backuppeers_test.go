@@ -155,8 +155,13 @@ func testTheDoctorSeesThatNobodyKeeps(t *testing.T) {
 func eraseCase(t *testing.T, b *nodetest.Balai, c domain.Case) {
 	t.Helper()
 	b.Close(c)
+	eraseClosedCase(t, b, c.ID)
+}
+
+func eraseClosedCase(t *testing.T, b *nodetest.Balai, id domain.CaseID) {
+	t.Helper()
 	var e privacy.Erasure
-	b.Must("head", http.MethodPost, "/cases/"+string(c.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
+	b.Must("head", http.MethodPost, "/cases/"+string(id)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 	w := &bench{t: t, b: b}
 	dpo := w.enter("dpo", domain.DPO, access.SameBalai)
 	if status, text := w.once(dpo, e.ID, http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {

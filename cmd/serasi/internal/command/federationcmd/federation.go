@@ -188,8 +188,10 @@ func (a Commands) ReassignCommand() *cobra.Command {
 		Short: a.T("Balai CODE hilang untuk selamanya: berikan kasusnya kepada balai lain (k admin pusat, 15 hari setelah terakhir terhubung)",
 			"Reassign the cases of a balai that is gone, after 15 days of silence (federation officers decide)"),
 		Long: a.T(
-			"Setiap kasus yang menurut catatan antarbalai dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah.",
-			"Every case that CODE answers for by the ledger goes back to the balai that sent it, which still keeps the file; --to names another.\nService referrals that CODE accepted and has not reported on end; their cases never left the sender."),
+			"Setiap kasus yang menurut catatan antarbalai dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah."+
+				"\nSesudah CODE dicabut, rujukan layanan yang dikirimnya juga diakhiri, tanpa menunggu.",
+			"Every case that CODE answers for by the ledger goes back to the balai that sent it, which still keeps the file; --to names another.\nService referrals that CODE accepted and has not reported on end; their cases never left the sender."+
+				"\nOnce CODE is revoked, the service referrals that it sent end too, without a wait."),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			return a.reassign(ctx, c, args[0], h)
 		}),
@@ -214,8 +216,20 @@ func (a Commands) reassign(ctx context.Context, c *client.Client, code string, h
 	if err != nil {
 		return err
 	}
+	if e.NeedVersion6 > 0 {
+		a.Tell(a.T("%d rujukan layanan yang dikirim %s baru dapat diakhiri sesudah serasi switch 6.",
+			"%d service referrals that %s sent can be ended only after serasi switch 6."), e.NeedVersion6, code)
+	}
+	if len(matters) == 0 && e.NeedVersion6 > 0 {
+		return nil
+	}
 	if len(matters) == 0 {
 		a.Tell(a.T("%s tidak memegang apa pun menurut catatan antarbalai.", "%s answers for nothing by the ledger."), code)
+		return nil
+	}
+	onlySentReferrals := len(e.Cases) == 0 && !slices.ContainsFunc(e.Referrals, func(r client.HeldReferral) bool { return r.From != code })
+	if h.dry && onlySentReferrals { // they need no wait
+		a.TellUnchanged()
 		return nil
 	}
 	if h.dry {

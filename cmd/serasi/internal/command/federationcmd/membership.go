@@ -268,7 +268,7 @@ func (a Commands) LeaveCommand() *cobra.Command {
 
 // cannotLeave has the exit code of a missing majority if nothing else keeps the balai.
 func (a Commands) cannotLeave(m client.Membership) error {
-	message := a.T("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m.Stays, m.Silent)
+	message := a.T("belum dapat keluar: ", "cannot leave yet: ") + a.reasonsToStay(m)
 	if slices.Equal(m.Stays, []string{"majority"}) {
 		return &exit.Error{Code: exit.NoQuorum, Message: message}
 	}
@@ -285,11 +285,12 @@ func (a Commands) majorityWords(silent []string) string {
 		format.List(silent))
 }
 
-// reasonsToStay says what keeps a balai in the federation, and what to do about it. silent are the voters that are not heard.
-func (a Commands) reasonsToStay(why, silent []string) string {
+// reasonsToStay says what keeps a balai in the federation, and what to do about it.
+func (a Commands) reasonsToStay(m client.Membership) string {
 	words := map[string]string{
-		"majority": a.majorityWords(silent),
-		"cases":    a.T("balai ini memegang kasus (serasi handoff offer)", "it answers for cases (serasi handoff offer)"),
+		"majority": a.majorityWords(m.Silent),
+		"cases": a.T("balai ini memegang kasus yang belum selesai: akhiri atau serahkan (serasi handoff offer)",
+			"it answers for cases that are not closed: close or transfer them (serasi handoff offer)"),
 		"files":    a.T("ada kasus terbuka di sini: serahkan atau akhiri (serasi case list --state open)", "cases are open here: hand them on or end them (serasi case list --state open)"),
 		"handoffs": a.T("ada rujukan yang belum selesai (serasi handoff list)", "handoffs are not over (serasi handoff list)"),
 		"outbox":   a.T("ada yang belum terkirim (serasi outbox)", "the outbox holds something (serasi outbox)"),
@@ -317,8 +318,13 @@ func (a Commands) reasonsToStay(why, silent []string) string {
 			"it is the only voter: have the federation officers name other voters (serasi voters)"),
 		"version": a.T("versi 2 belum berlaku (serasi switch 2)", "version 2 is not in force (serasi switch 2)"),
 	}
+	if m.Cases > 0 && !slices.Contains(m.Stays, "cases") {
+		words["version"] = a.T(
+			"keluar dengan kasus selesai yang pernah diserahkan memerlukan versi 6: mutakhirkan semua server, lalu serasi switch 6",
+			"leaving with closed cases that were transferred needs ledger version 6: upgrade all nodes, then serasi switch 6")
+	}
 	var all []string
-	for _, w := range why {
+	for _, w := range m.Stays {
 		all = append(all, cmp.Or(words[w], w))
 	}
 	return strings.Join(all, "; ")

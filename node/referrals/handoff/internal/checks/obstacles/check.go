@@ -147,8 +147,15 @@ func (svc *Checker) CheckTerms(o referral.NewOffer) (_ referral.NewOffer, err er
 	if len(faults) > 0 {
 		return o, domain.JoinFieldErrors(faults...)
 	}
+	if svc.cfg.OwnStanding().Out() {
+		return o, ErrNoMember
+	}
 	return o, svc.checkDestination(o.To)
 }
+
+// ErrNoMember refuses an offer of a balai that was revoked or has left. It would freeze its case for ever.
+var ErrNoMember = domain.Conflict.Because(
+	"this balai is no member of the federation any more, so it refers nobody to another balai; refer the person on paper")
 
 // checkOffered checks one case of an offer. A missing consent comes last, because the head can still record it.
 func (svc *Checker) checkOffered(tx domain.Tx, o referral.NewOffer, id domain.CaseID) error {

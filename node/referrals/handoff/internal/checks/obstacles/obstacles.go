@@ -10,6 +10,7 @@ import (
 	"serasi/node/referrals/handoff/internal/checks/permission"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/node/referrals/handoff/internal/replica"
+	"serasi/replication/ledger"
 )
 
 // Cases is what this package does to local cases. Package handoff describes the methods.
@@ -22,6 +23,7 @@ type Config struct {
 	feature.Base
 	Cases        Cases
 	HoldsNoCases func(domain.BalaiCode) bool
+	OwnStanding  func() ledger.MemberStatus
 	Releases     peer.SupportFunc
 
 	Records     *record.Store
