@@ -2491,7 +2491,7 @@ type Estate struct {
 	Seen         time.Time      `json:"seen,omitzero"`  // When a member last saw it; only if it runs release 1.1 or earlier
 	Free         time.Time      `json:"free,omitzero"`  // From when on officers may give it to others: its lease is over then
 	Cases        []HeldCase     `json:"cases"`
-	Referrals    []HeldReferral `json:"referrals"`              // Service referrals that it accepted and has not reported on; once it is revoked, also those that it sent
+	Referrals    []HeldReferral `json:"referrals"`              // Service referrals that wait for its outcome, or that it sent before a revocation
 	NeedVersion6 int            `json:"needVersion6,omitempty"` // Referrals that it sent, and that only ledger version 6 can end
 }
 
@@ -4898,7 +4898,7 @@ type Membership struct {
 	Handoffs  int         `json:"handoffs"`         // Handoffs with it that are not over
 	Waiting   int         `json:"waiting"`          // Commands that wait in its outbox
 	Files     int         `json:"files"`            // Cases that are open here
-	Stays     []string    `json:"stays"`            // Why it cannot leave now: cases (of the ledger, and not closed), files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, majority (the other voters would be none), version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can
+	Stays     []string    `json:"stays"`            // Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, majority (the other voters would be none), version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can
 	Silent    []string    `json:"silent,omitempty"` // With majority among stays: the other voters that are not heard
 }
 

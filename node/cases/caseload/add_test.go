@@ -294,7 +294,7 @@ func TestAnArchivedCaseIsReadButNotChanged(t *testing.T) {
 		_, refusal := u.call(d, on)
 		after, err := d.Get(ctx, worker, on.ID)
 		ok(t, err)
-		if isConsent := strings.Contains(name, "Consent"); isConsent {
+		if name == "WithdrawConsent" {
 			ok(t, refusal) // the person's rights go on
 		} else if after.Case.Revision != on.Revision {
 			t.Errorf("%s has changed the case", name)

@@ -20,7 +20,9 @@ func well() health.Facts {
 		Balai: "SRK", Version: "1.0", Now: noon, Local: true,
 		Disk: &health.Disk{Free: 50e9, Total: 100e9, Reserve: 200e6, WriteP99: time.Millisecond}, Store: &health.Store{},
 		Clock: &health.Clock{Known: true}, Machine: &health.Machine{Available: 2e9, Memory: 4e9, Goroutines: 100, Starts: 1},
-		Group:  &health.Group{Leader: "MGL", Term: 3, Voters: 5, Reachable: 5, Event: 100, Newest: 100, Applied: time.Hour, LeaseAge: time.Hour},
+		Group: &health.Group{
+			Leader: "MGL", Term: 3, Voters: 5, Reachable: 5, Event: 100, Newest: 100, Applied: time.Hour, LeaseAge: time.Hour,
+		},
 		Work:   &health.Work{Oldest: map[domain.BalaiCode]time.Duration{}, Unread: -1, Fetching: -1, SealKey: 24 * time.Hour},
 		Backup: &health.Backup{Age: time.Hour, Proven: 24 * time.Hour, Lived: 1000 * time.Hour},
 	}

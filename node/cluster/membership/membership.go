@@ -57,7 +57,7 @@ type Membership struct {
 	Handoffs  int              `json:"handoffs" doc:"Handoffs with it that are not over"`
 	Waiting   int              `json:"waiting" doc:"Commands that wait in its outbox"`
 	Files     int              `json:"files" doc:"Cases that are open here"`
-	Stays     []string         `json:"stays" doc:"Why it cannot leave now: cases (of the ledger, and not closed), files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, majority (the other voters would be none), version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can"`
+	Stays     []string         `json:"stays" doc:"Why it cannot leave now: cases, files (open here), archive (closed cases of a merged balai), handoffs, outbox, orders, requests, lists, addenda, documents, messages, voter, majority (the other voters would be none), version, privacy, entries, inbound, outside, public, complaints, trips; empty if it can"`
 
 	Silent []domain.BalaiCode `json:"silent,omitempty" doc:"With majority among stays: the other voters that are not heard"`
 }
@@ -120,7 +120,7 @@ type Estate struct {
 	Seen      time.Time        `json:"seen,omitzero" doc:"When a member last saw it; only if it runs release 1.1 or earlier"`
 	Free      time.Time        `json:"free,omitzero" doc:"From when on officers may give it to others: its lease is over then"`
 	Cases     []HeldCase       `json:"cases"`
-	Referrals []HeldReferral   `json:"referrals" doc:"Service referrals that it accepted and has not reported on; once it is revoked, also those that it sent"`
+	Referrals []HeldReferral   `json:"referrals" doc:"Service referrals that wait for its outcome, or that it sent before a revocation"`
 
 	NeedVersion6 int `json:"needVersion6,omitempty" doc:"Referrals that it sent, and that only ledger version 6 can end"`
 }

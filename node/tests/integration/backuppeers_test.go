@@ -161,7 +161,8 @@ func eraseCase(t *testing.T, b *nodetest.Balai, c domain.Case) {
 func eraseClosedCase(t *testing.T, b *nodetest.Balai, id domain.CaseID) {
 	t.Helper()
 	var e privacy.Erasure
-	b.Must("head", http.MethodPost, "/cases/"+string(id)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
+	request := map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}
+	b.Must("head", http.MethodPost, "/cases/"+string(id)+"/erasure", request, &e)
 	w := &bench{t: t, b: b}
 	dpo := w.enter("dpo", domain.DPO, access.SameBalai)
 	if status, text := w.once(dpo, e.ID, http.MethodPost, "/erasures/"+e.ID+"/confirm", ""); status != http.StatusOK {

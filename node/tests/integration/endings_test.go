@@ -45,10 +45,10 @@ func testTheOfficersEndAReferralOfARevokedSender(t *testing.T) {
 	tmg.WaitStage(id, "offered")
 	tmg.Act(id, "accept", nil)
 	tmg.WaitStage(id, "accepted")
-	c.Decide(tmg, "revoke", "KPG")
-	kpg.Stop()
 	tmg.Act(id, "report", map[string]any{"reason": "selesai", "text": "Layanan selesai."})
 	tmg.WaitStage(id, "reported")
+	c.Decide(tmg, "revoke", "KPG")
+	kpg.Stop()
 
 	estate := func() (e membership.Estate) {
 		tmg.Must("admin", http.MethodGet, "/members/KPG/estate", nil, &e)
@@ -175,7 +175,8 @@ func testALostTransferOutlastsASuspension(t *testing.T) {
 	tmg.RenewTokens()
 	tmg.ConfirmTime()
 	c.WaitFor("the ledger to have the transfer again", func() bool {
-		return slices.ContainsFunc(tmg.Events(), func(e membership.Event) bool { return e.Subject == string(transfer) && e.Stage == "received" })
+		isHandover := func(e membership.Event) bool { return e.Subject == string(transfer) && e.Stage == "received" }
+		return slices.ContainsFunc(tmg.Events(), isHandover)
 	})
 	comeBack(plu)
 	kpg.RenewTokens()

@@ -188,9 +188,13 @@ func (a Commands) ReassignCommand() *cobra.Command {
 		Short: a.T("Balai CODE hilang untuk selamanya: berikan kasusnya kepada balai lain (k admin pusat, 15 hari setelah terakhir terhubung)",
 			"Reassign the cases of a balai that is gone, after 15 days of silence (federation officers decide)"),
 		Long: a.T(
-			"Setiap kasus yang menurut catatan antarbalai dipegang CODE kembali ke balai yang mengirimnya, yang masih menyimpan berkasnya; --to menyebut balai lain.\nRujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah."+
+			"Setiap kasus yang menurut catatan antarbalai dipegang CODE kembali ke balai yang mengirimnya, "+
+				"yang masih menyimpan berkasnya; --to menyebut balai lain.\n"+
+				"Rujukan layanan yang diterima CODE dan belum ada hasilnya diakhiri; kasusnya memang tidak pernah berpindah."+
 				"\nSesudah CODE dicabut, rujukan layanan yang dikirimnya juga diakhiri, tanpa menunggu.",
-			"Every case that CODE answers for by the ledger goes back to the balai that sent it, which still keeps the file; --to names another.\nService referrals that CODE accepted and has not reported on end; their cases never left the sender."+
+			"Every case that CODE answers for by the ledger goes back to the balai that sent it, "+
+				"which still keeps the file; --to names another.\n"+
+				"Service referrals that CODE accepted and has not reported on end; their cases never left the sender."+
 				"\nOnce CODE is revoked, the service referrals that it sent end too, without a wait."),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			return a.reassign(ctx, c, args[0], h)
