@@ -26,8 +26,8 @@ groups:
         annotations:
           summary: 'The node does not answer'
           ringkasan: 'Server tidak menjawab'
-          langkah: 'Di komputer balai itu: systemctl status serasi; journalctl -u serasi -n 50; serasi doctor --lang id. Bila berhenti: systemctl start serasi.'
-          runbook: 'On that machine: systemctl status serasi, journalctl -u serasi -n 50, serasi doctor. If it stopped: systemctl start serasi.'
+          langkah: 'Di komputer balai itu: systemctl status serasi; journalctl -u serasi -n 50; serasi doctor --lang id. Bila berhenti: systemctl start serasi. Bila berjalan, perbarui token Prometheus.'
+          runbook: 'On that machine: systemctl status serasi, journalctl -u serasi -n 50, serasi doctor. If it stopped: systemctl start serasi. If it runs, renew the token of Prometheus.'
       - alert: SerasiNotReady
         expr: 'serasi_ready == 0 unless 2 * (serasi_raft_voters_off > 0) >= serasi_raft_voters'
         for: 5m

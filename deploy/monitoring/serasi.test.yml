@@ -19,8 +19,8 @@ tests:
             exp_annotations:
               summary: 'The node does not answer'
               ringkasan: 'Server tidak menjawab'
-              langkah: 'Di komputer balai itu: systemctl status serasi; journalctl -u serasi -n 50; serasi doctor --lang id. Bila berhenti: systemctl start serasi.'
-              runbook: 'On that machine: systemctl status serasi, journalctl -u serasi -n 50, serasi doctor. If it stopped: systemctl start serasi.'
+              langkah: 'Di komputer balai itu: systemctl status serasi; journalctl -u serasi -n 50; serasi doctor --lang id. Bila berhenti: systemctl start serasi. Bila berjalan, perbarui token Prometheus.'
+              runbook: 'On that machine: systemctl status serasi, journalctl -u serasi -n 50, serasi doctor. If it stopped: systemctl start serasi. If it runs, renew the token of Prometheus.'
   - name: 'SerasiDown is silent'
     interval: 1m
     input_series:

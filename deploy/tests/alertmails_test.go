@@ -195,7 +195,11 @@ func TestOneCauseIsOneMail(t *testing.T) {
 func (s alertStory) play(t *testing.T) (subjects []string) {
 	var minute atomic.Int64
 	var isScraped atomic.Bool
-	node := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	node := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Authorization") != "Bearer "+metricsToken {
+			w.WriteHeader(http.StatusUnauthorized)
+			return
+		}
 		isScraped.Store(true)
 		n := healthyNode()
 		s.at(int(minute.Load()), n)

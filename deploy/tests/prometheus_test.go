@@ -28,6 +28,8 @@ const (
 // storyMinute is how long a minute of the shipped files lasts in a test.
 const storyMinute = 1500 * time.Millisecond
 
+const metricsToken = "srs_metrics"
+
 // monitoring is Prometheus and Alertmanager as the guide sets them up, with a mail server.
 type monitoring struct {
 	t        *testing.T
@@ -55,6 +57,7 @@ func startMonitoring(t *testing.T, node string) *monitoring {
 		text := local.Replace(shortenTimes(string(read(t, "monitoring/"+name))))
 		must(t, os.WriteFile(filepath.Join(m.dir, name), []byte(text), 0o600))
 	}
+	must(t, os.WriteFile(filepath.Join(m.dir, "serasi.token"), []byte(metricsToken+"\n"), 0o600))
 	m.args = map[string]string{
 		prometheus:   "--config.file=prometheus.yml --storage.tsdb.path=series",
 		alertmanager: "--config.file=alertmanager.yml --storage.path=notified",

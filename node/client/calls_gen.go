@@ -3542,7 +3542,7 @@ func (c *Client) Healthz(ctx context.Context) (Health, error) {
 }
 
 // Metrics calls GET /metrics.
-// Prometheus text; from this machine, or with a token of scope metrics or node.
+// Prometheus text; needs a token of scope metrics or node.
 func (c *Client) Metrics(ctx context.Context) (io.ReadCloser, error) {
 	return c.Stream(ctx, Request{Method: "GET", Path: "/metrics"})
 }

@@ -103,7 +103,5 @@ func (n *Node) newStaffAPI() (*staffapi.API, error) {
 		Damaged:  f.DamagedCases,
 		Majority: monitor.Majority(n.monitor),
 		Zone:     f.Zone.String(),
-
-		HasLocalProxy: f.Config.HasLocalProxy(),
 	})
 }

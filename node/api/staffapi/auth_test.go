@@ -40,8 +40,10 @@ func TestNobodyGetsIn(t *testing.T) {
 		}
 	}
 	// A new call that takes a code finds it in a table that is declared with ofCodes, so that a restore suspends it.
-	if public != 19 {
-		t.Errorf("%d calls ask nobody who they are; first-admin, sign-in, tokens, openapi, healthz, readyz, metrics, verify, the certificate, two of the second factor, two of replies, three of links, the recovery of a password, and new-admin and the links of a review, which ask for the data folder, are 19", public)
+	if public != 18 {
+		t.Errorf("%d calls ask nobody who they are; first-admin, sign-in, tokens, openapi, healthz, readyz, verify, the certificate, "+
+			"two of the second factor, two of replies, three of links, the recovery of a password, "+
+			"and new-admin and the links of a review, which ask for the data folder, are 18", public)
 	}
 	if after := w.state(); after != before {
 		t.Errorf("somebody unknown changed something: %s, was %s", after, before)
@@ -154,21 +156,19 @@ func TestWrongPasswordsAreSlowedDown(t *testing.T) {
 
 func host(name string) option { return func(r *http.Request) { r.Host = name } }
 
-func http10(r *http.Request) { r.ProtoMinor = 0 }
-
-func TestMetricsAreForThisMachineOrAToken(t *testing.T) {
+func TestMetricsAlwaysNeedAToken(t *testing.T) {
 	w := newWorld(t)
 	for name, tt := range map[string]struct {
 		login   string
 		options []option
 		status  int
 	}{
-		"from here":              {"", []option{from("127.0.0.1:1"), host("127.0.0.1:8400")}, 200},
-		"from here, by name":     {"", []option{from("127.0.0.1:1"), host("localhost")}, 200},
-		"from here, IPv6":        {"", []option{from("[::1]:1"), host("[::1]:8400")}, 200},
+		// A current nginx on this machine sends exactly the first of these for anybody.
+		"from here":              {"", []option{from("127.0.0.1:1"), host("127.0.0.1:8400")}, 401},
+		"from here, by name":     {"", []option{from("127.0.0.1:1"), host("localhost")}, 401},
+		"from here, IPv6":        {"", []option{from("[::1]:1"), host("[::1]:8400")}, 401},
 		"through a proxy here":   {"", []option{from("127.0.0.1:1"), host("localhost"), header("X-Forwarded-For", "192.0.2.1")}, 401},
 		"through a silent proxy": {"", []option{from("127.0.0.1:1"), host("serasi.balai.test")}, 401},
-		"through a plain nginx":  {"", []option{from("127.0.0.1:1"), host("127.0.0.1:8400"), http10}, 401},
 		"from elsewhere":         {"", []option{from("192.0.2.1:1")}, 401},
 		"with a token":           {"sari", []option{from("192.0.2.1:1")}, 200},
 		"with a caseworker's":    {"budi", []option{from("192.0.2.1:1")}, 403},

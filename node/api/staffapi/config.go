@@ -33,8 +33,6 @@ type Config struct {
 
 	Majority func() health.MajorityNotice // nil: there always is one
 	Zone     string                       // of the balai: WIB, WITA or WIT
-
-	HasLocalProxy bool // a reverse proxy runs on this machine, so a request from here may be anybody's
 }
 
 // Calls are the calls of one feature. A function such as OutreachCalls makes them.

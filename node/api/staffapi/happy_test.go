@@ -453,7 +453,7 @@ func everyMachineCall(w *world, do doer) {
 	}
 	do(w, "", "GET", "/healthz", "", 200)
 	do(w, "", "GET", "/readyz", "", 200)
-	do(w, "", "GET", "/metrics", "", 200, from("127.0.0.1:9000"), host("localhost"))
+	do(w, "sari", "GET", "/metrics", "", 200)
 	do(w, "", "GET", base+"/openapi.json", "", 200)
 }
 

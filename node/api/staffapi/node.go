@@ -94,8 +94,8 @@ func (a *API) nodeRoutes() {
 			}
 			return h, nil
 		}))
-	r.get(metricsPath, "metrics", domain.ManageNode, public, folderToken).doesHTTP(
-		"Prometheus text; from this machine, or with a token of scope metrics or node", a.metrics)
+	r.get(metricsPath, "metrics", domain.ManageNode, folderToken).doesHTTP(
+		"Prometheus text; needs a token of scope metrics or node", a.metrics)
 }
 
 func (a *API) health(c call) Health {

@@ -3,7 +3,6 @@ package datadir
 import (
 	"net/netip"
 	"net/url"
-	"slices"
 	"strings"
 
 	"serasi/node/domain"
@@ -12,12 +11,6 @@ import (
 // PeopleProxies reads c.PeopleProxy as Public.TrustedProxies does.
 func (c Config) PeopleProxies() (networks []netip.Prefix, ok bool) {
 	return Public{Proxies: c.PeopleProxy}.TrustedProxies()
-}
-
-// HasLocalProxy reports whether c.PeopleProxy names a loopback address.
-func (c Config) HasLocalProxy() bool {
-	networks, _ := c.PeopleProxies() // a node does not start with a malformed list
-	return slices.ContainsFunc(networks, func(p netip.Prefix) bool { return p.Addr().IsLoopback() })
 }
 
 // PeopleHost returns the name or address in c.PeopleURL, or "" if that is not https://host[:port].

@@ -27,7 +27,7 @@ func checkAlertRules(t *testing.T, b *nodetest.Balai, want ...string) {
 	}
 	type object = map[string]any
 	var series, firing []object
-	for line := range strings.Lines(string(b.Page("/metrics"))) {
+	for line := range strings.Lines(string(b.Metrics())) {
 		gap := strings.LastIndexByte(line, ' ')
 		value, err := strconv.ParseFloat(strings.TrimSpace(line[gap+1:]), 64)
 		if strings.HasPrefix(line, "serasi_") && err == nil {

@@ -116,7 +116,7 @@ func testNothingLeaks(t *testing.T) {
 	badRequestsEchoNothing(t, mgl, there)
 
 	for _, b := range c.Balai {
-		for _, w := range nodetest.Leaks(b.Page("/metrics"), words()...) {
+		for _, w := range nodetest.Leaks(b.Metrics(), words()...) {
 			t.Errorf("the figures of %s say %s", b.Code, w)
 		}
 		backup := b.Backup()

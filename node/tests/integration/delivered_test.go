@@ -464,7 +464,7 @@ func testDoctorTellsOfAMessageThatIsStuck(t *testing.T) {
 	s.sees(p.mgl, []string{"disk.full"}, nil)
 	p.pass("kursi roda")
 	s.sees(p.srk, []string{"courier.old"}, nil)
-	if waited := courierWaited(t, p.srk); waited < time.Second {
+	if waited := courierWaited(p.srk); waited < time.Second {
 		t.Errorf("by the metrics it has waited for %v", waited)
 	}
 	s.computer(p.mgl, func(c *computer) { c.free = 50e9 })

@@ -97,7 +97,8 @@ func testAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 	var app, trail json.RawMessage
 	b.Must("head", http.MethodGet, "/partners/"+p.Partner+"/app", nil, &app)
 	b.Must("dpo", http.MethodGet, "/audit?limit=100", nil, &trail)
-	for name, text := range map[string][]byte{"the log": diary.Text(), "the head's page": app, "the trail": trail, "the metrics": b.Page("/metrics")} {
+	written := map[string][]byte{"the log": diary.Text(), "the head's page": app, "the trail": trail, "the metrics": b.Metrics()}
+	for name, text := range written {
 		if found := nodetest.Leaks(text, nik, sought); len(found) > 0 || len(text) < 500 {
 			t.Errorf("%s has %d bytes, and %v", name, len(text), found)
 		}

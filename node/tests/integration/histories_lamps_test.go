@@ -1,7 +1,6 @@
 package integration_test
 
 import (
-	"io"
 	"regexp"
 	"slices"
 	"strconv"
@@ -9,7 +8,6 @@ import (
 	"time"
 
 	"serasi/node/tests/nodetest"
-	"serasi/node/tests/nodetest/virtual"
 )
 
 // lamps watches whether a balai says that everything works while its outbox or its courier stands still.
@@ -86,13 +84,11 @@ func TestAGreenLampOverWorkThatStandsStillIsNoticed(t *testing.T) {
 var courierMetric = regexp.MustCompile(`(?m)^serasi_courier_oldest_seconds (\S+)$`)
 
 // courierWaited is 0 also if the node does not answer.
-func courierWaited(t *testing.T, b *nodetest.Balai) time.Duration {
-	resp, err := virtual.Client(t).Get(b.URL() + "/metrics")
+func courierWaited(b *nodetest.Balai) time.Duration {
+	page, err := b.TryMetrics()
 	if err != nil {
 		return 0
 	}
-	defer resp.Body.Close()
-	page, _ := io.ReadAll(resp.Body)
 	var seconds float64
 	if m := courierMetric.FindSubmatch(page); m != nil {
 		seconds, _ = strconv.ParseFloat(string(m[1]), 64)
@@ -110,7 +106,7 @@ func (h *history) watchLamps() {
 			continue
 		}
 		if s, err := b.Status(); err == nil && len(s.Codes) == 0 {
-			g := glance{green: true, courier: courierWaited(h.t, b)}
+			g := glance{green: true, courier: courierWaited(b)}
 			if s.Outbox.Pending > 0 {
 				g.outbox = s.Outbox.Oldest
 			}

@@ -251,7 +251,7 @@ func (h *history) checkAll() func() {
 // waitingMessages lists the balai whose courier still tries to deliver something.
 func (h *history) waitingMessages() (left []string) {
 	for _, b := range h.Balai {
-		waited := courierWaited(h.t, b)
+		waited := courierWaited(b)
 		left = append(left, unless(waited == 0, fmt.Sprintf("a message of %s, which has waited for %v", b.Code, waited))...)
 	}
 	return left

@@ -71,7 +71,7 @@ func comes(t *testing.T, at *nodetest.Balai, id domain.HandoffID, before *int64)
 // as the one for packets, since it was started.
 func received(t *testing.T, at *nodetest.Balai) float64 {
 	t.Helper()
-	m := regexp.MustCompile(`(?m)^serasi_port_bytes_total\{direction="in",protocol="h2"\} (\S+)$`).FindSubmatch(at.Page("/metrics"))
+	m := regexp.MustCompile(`(?m)^serasi_port_bytes_total\{direction="in",protocol="h2"\} (\S+)$`).FindSubmatch(at.Metrics())
 	if m == nil {
 		t.Fatal("the node does not count what it receives")
 	}

@@ -20,7 +20,7 @@ func testMetricsAreDocumented(t *testing.T) {
 	b.Offer(b.Open("Ani Contoh", nil).ID, "MGL", nil)
 	var page string
 	c.WaitFor("an open handoff to be counted, and the way to the other to be measured", func() bool {
-		page = string(b.Page("/metrics"))
+		page = string(b.Metrics())
 		return strings.Contains(page, "serasi_handoffs_open{") && strings.Contains(page, "serasi_peer_round_trip_seconds{")
 	})
 	exported := exportedMetrics(page)

@@ -7,16 +7,13 @@ import (
 	"time"
 
 	"serasi/node/client"
-	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/tests/nodetest/wait"
 )
 
-// startBehindALocalProxy starts a node at which every reader of the metrics needs a token.
-func startBehindALocalProxy(t *testing.T) *bench {
-	withProxy := func(c *datadir.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }
-	return &bench{t: t, b: nodetest.Start(t, withProxy, "SRK").Of("SRK")}
+func startForMonitoring(t *testing.T) *bench {
+	return &bench{t: t, b: nodetest.Start(t, nil, "SRK").Of("SRK")}
 }
 
 func (w *bench) newToken(login string, scopes ...string) (client.Issued, error) {
@@ -34,17 +31,17 @@ func TestAMonitoringTokenOnlyReadsMetrics(t *testing.T) {
 }
 
 func testAMonitoringTokenOnlyReadsMetrics(t *testing.T) {
-	w := startBehindALocalProxy(t)
+	w := startForMonitoring(t)
 	token := okOf[client.Issued](t)(w.newToken("admin", "metrics"))
 	if status := w.scrape(""); status != http.StatusUnauthorized {
-		t.Errorf("without a token, the proxy's machine gets %d for the metrics", status)
+		t.Errorf("without a token, the node's own machine gets %d for the metrics", status)
 	}
 	if status := w.scrape(token.Token); status != http.StatusOK {
 		t.Errorf("the monitoring token gets %d for the metrics", status)
 	}
 	refused := 0
 	for _, call := range w.callEndpoints() {
-		if call.public {
+		if call.public || call.path == "/metrics" {
 			continue
 		}
 		status, text := w.knock(&person{plain: token.Token}, call, strings.Repeat("a", 32))
@@ -69,7 +66,7 @@ func TestDoctorAsksToReplaceAnAdminTokenThatScrapes(t *testing.T) {
 }
 
 func testDoctorAsksToReplaceAnAdminTokenThatScrapes(t *testing.T) {
-	w := startBehindALocalProxy(t)
+	w := startForMonitoring(t)
 	wide := okOf[client.Issued](t)(w.newToken("admin", "node"))
 	narrow := okOf[client.Issued](t)(w.newToken("admin", "metrics"))
 	isNamed := func() bool { return w.b.Checkup().Has("token.wide") }

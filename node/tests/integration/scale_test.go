@@ -16,7 +16,7 @@ import (
 func portBytes(b *testing.B, c *nodetest.Cluster) (sum float64) {
 	b.Helper()
 	for _, n := range c.Balai {
-		page := string(n.Page("/metrics"))
+		page := string(n.Metrics())
 		for _, m := range regexp.MustCompile(`(?m)^serasi_port_bytes_total\{direction="out",.*\} (\S+)$`).FindAllStringSubmatch(page, -1) {
 			v, err := strconv.ParseFloat(m[1], 64)
 			if err != nil {

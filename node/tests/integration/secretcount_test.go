@@ -27,7 +27,7 @@ func testNobodyCountsTheSecretCases(t *testing.T) {
 			t.Errorf("the status counts %v, want %d open", s.Cases, open)
 		}
 		for _, metric := range []string{`serasi_cases{state="open"} `, "serasi_search_indexed_cases "} {
-			if !strings.Contains(string(srk.Page("/metrics")), "\n"+metric+inMetrics+"\n") {
+			if !strings.Contains(string(srk.Metrics()), "\n"+metric+inMetrics+"\n") {
 				t.Errorf("%sis not %s", metric, inMetrics)
 			}
 		}

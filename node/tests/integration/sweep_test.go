@@ -119,8 +119,7 @@ func (w *bench) callEndpoints() (endpoints []sweptEndpoint) {
 		for _, method := range slices.Sorted(maps.Keys(document.Paths[path])) {
 			op := document.Paths[path][method]
 			d := sweptEndpoint{method: strings.ToUpper(method), path: path, name: op.OperationID, rights: op.Rights}
-			d.public = len(op.Security) == 0 && slices.Contains(op.Rights, "") ||
-				path == "/metrics" // open to the machine itself, where this test runs
+			d.public = len(op.Security) == 0 && slices.Contains(op.Rights, "")
 			for _, p := range op.Parameters {
 				d.needsQuery = d.needsQuery || p.In == "query" && p.Required
 			}

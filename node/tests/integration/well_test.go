@@ -46,7 +46,7 @@ func waitShown(t *testing.T, c *nodetest.Cluster, b *nodetest.Balai, path string
 	c.WaitFor(b.Code+path+" to show "+strings.Join(words, ", "), func() bool {
 		page := ""
 		if path == "/metrics" {
-			page = string(b.Page(path))
+			page = string(b.Metrics())
 		} else {
 			page = adminPage(t, b, path)
 		}
@@ -86,7 +86,7 @@ func testAGraveFindingIsKnownToTheOthers(t *testing.T) {
 	full.Store(false)
 	c.WaitFor("MGL to be well again at SRK", func() bool {
 		found := srk.Checkup()
-		return !found.Has("peer.ill") && contactOf(found, "MGL").Lamp == health.Healthy && !strings.Contains(string(srk.Page("/metrics")), metric)
+		return !found.Has("peer.ill") && contactOf(found, "MGL").Lamp == health.Healthy && !strings.Contains(string(srk.Metrics()), metric)
 	})
 }
 
@@ -133,7 +133,8 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	waitShown(t, c, bks, "/pantau/BKS", "jadi dijangkau lewat", "Semuanya bergantung pada", "Prof. Dr. Soeharso")
 	waitShown(t, c, srk, "/pantau", "Lewat Prof. Dr. Soeharso")
 	waitShown(t, c, srk, "/pantau/SRK", "Diteruskan untuk balai lain")
-	if page := string(srk.Page("/metrics")); !strings.Contains(page, `serasi_carried_bytes_total{balai="BKS"} `) || strings.Contains(page, `serasi_carried_bytes_total{balai="BKS"} 0`) {
+	metrics, relayed := string(srk.Metrics()), `serasi_carried_bytes_total{balai="BKS"} `
+	if !strings.Contains(metrics, relayed) || strings.Contains(metrics, relayed+"0") {
 		t.Error("the carrier counts no bytes")
 	}
 

@@ -11,7 +11,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
+
+	"serasi/node/client"
 )
 
 // Leaks returns which of the words stand in data that nobody had to unlock: as
@@ -148,8 +151,27 @@ func (b *Balai) Plant(name string, content []byte) {
 	}
 }
 
-// Page returns what stands at an address of the people's port for anybody, such
-// as /metrics.
+// Metrics returns the text of /metrics.
+func (b *Balai) Metrics() []byte {
+	b.c.T.Helper()
+	text, err := b.TryMetrics()
+	if err != nil {
+		b.c.T.Fatalf("the metrics of %s: %v", b.Code, err)
+	}
+	return text
+}
+
+// TryMetrics is Metrics for a node that may be down. It uses the data folder's token, which needs no account.
+func (b *Balai) TryMetrics() ([]byte, error) {
+	token, err := os.ReadFile(filepath.Join(b.Dir, "status.token"))
+	if err != nil {
+		return nil, err
+	}
+	c := &client.Client{URL: b.URL(), HTTP: &b.http, Token: strings.TrimSpace(string(token))}
+	return client.ReadAll(c.Metrics(b.c.T.Context()))
+}
+
+// Page returns what the staff's port shows to anybody at a path.
 func (b *Balai) Page(path string) []byte {
 	b.c.T.Helper()
 	resp, err := b.http.Get(b.URL() + path)

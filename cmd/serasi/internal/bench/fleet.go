@@ -206,7 +206,14 @@ func (f *Fleet) leader(ctx context.Context) (string, error) {
 // Scrape reads the metrics of a node: name and labels as they are written, and
 // the value.
 func (f *Fleet) Scrape(ctx context.Context, code string) (map[string]float64, error) {
-	text, err := client.ReadAll(f.Session(code, "").Metrics(ctx))
+	// An admin's token would do, but doctor objects to one that reads the metrics often.
+	token, err := os.ReadFile(filepath.Join(f.Folder(code), "status.token"))
+	if err != nil {
+		return nil, err
+	}
+	c := f.Session(code, "")
+	c.Token = strings.TrimSpace(string(token))
+	text, err := client.ReadAll(c.Metrics(ctx))
 	out := map[string]float64{}
 	for line := range strings.Lines(string(text)) {
 		space := strings.LastIndexByte(line, ' ')
