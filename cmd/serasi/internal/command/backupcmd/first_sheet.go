@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -19,9 +18,6 @@ import (
 	"serasi/node/server/datadir"
 )
 
-// sheetSuffix, after the name of the data folder, is where a script finds the sheet of a new node.
-const sheetSuffix = ".sheet"
-
 // A FirstSheet is the recovery sheet of a node that is about to be made. It is handed over before the node exists,
 // so that an interruption never leaves backups for a key that nobody has.
 type FirstSheet struct {
@@ -29,8 +25,8 @@ type FirstSheet struct {
 	path      string // absolute; empty if the sheet was shown and typed back
 }
 
-// HandOverFirstSheet makes a recovery key. It shows the sheet to a person at a terminal. For a script, or if path
-// is given, it writes a file, which is removed if the command fails.
+// HandOverFirstSheet makes a recovery key. It shows the sheet to a person at a terminal. If path is given, as it must be
+// by a script, it writes that file, which is removed if the command fails.
 func (a Commands) HandOverFirstSheet(balai, path string) (FirstSheet, error) {
 	recipient, identity, err := recoverykey.New()
 	if err != nil {
@@ -51,21 +47,32 @@ func (a Commands) HandOverFirstSheet(balai, path string) (FirstSheet, error) {
 	return FirstSheet{recipient: recipient, path: path}, nil
 }
 
+// NeedSheetFile refuses a script that names no file for the sheet, because no default is safe. On the disk, even a deleted
+// sheet opens that disk. In /dev/shm it can be swapped out, and systemd or a container's end removes it unasked.
+func (a Commands) NeedSheetFile(given string) error {
+	if given != "" {
+		return nil
+	}
+	return exit.Usagef("--sheet", "%s", a.T(
+		"wajib bagi skrip: sebutkan berkas untuk lembar pemulihan di luar disk server ini, misalnya di flashdisk",
+		"is needed in a script: name a file for the recovery sheet off this server's disks, such as on a USB stick"))
+}
+
 // firstSheetPath refuses the output and the data folder, because logs and copies of that folder would keep the sheet.
 func (a Commands) firstSheetPath(given string) (string, error) {
+	if err := a.NeedSheetFile(given); err != nil {
+		return "", err
+	}
 	dir, err := filepath.Abs(a.Dir)
 	if err != nil {
 		return "", err
 	}
-	path, err := filepath.Abs(cmp.Or(given, dir+sheetSuffix))
+	path, err := filepath.Abs(given)
 	if err != nil {
 		return "", err
 	}
 	if given == "-" || liesIn(path, dir) {
 		return "", exit.Usagef("--sheet", "%s", a.T("harus berkas di luar folder data", "must be a file outside the data folder"))
-	}
-	if given == "" { // the data folder is not made yet, and its parent may be missing too
-		_ = os.MkdirAll(filepath.Dir(dir), 0o700) // writing the sheet reports the fault
 	}
 	return path, nil
 }
@@ -150,6 +157,8 @@ func (a Commands) StartFirstBackups(ctx context.Context, cfg datadir.Config, she
 	}
 	a.Tell(a.T("Lembar pemulihan: %s. Lembar ini membuka semua kasus. Cetak untuk brankas, lalu hapus berkasnya.",
 		"Recovery sheet: %s. It opens every case. Print it for the safe, then delete the file."), sheet.path)
+	a.Tell(a.T("Bila berkas itu hilang sebelum dicetak, segera buat lembar baru: %s",
+		"If the file is lost before it is printed, make a new sheet at once: %s"), a.CommandLine("recovery", "replace"))
 	return datadir.NoteSheetFile(cfg.Dir, sheet.path)
 }
 

@@ -144,8 +144,9 @@ func (a Commands) proveSheet(ctx context.Context, c *client.Client, identity str
 }
 
 func (a Commands) SheetFlag(cmd *cobra.Command, path *string) {
-	cmd.Flags().StringVar(path, "sheet", "", a.T("tulis lembar pemulihan ke berkas ini (bawaan: berkas sementara di memori)",
-		"write the recovery sheet to this file (default: a temporary file in memory)"))
+	cmd.Flags().StringVar(path, "sheet", "", a.T(
+		"tulis lembar pemulihan ke berkas ini (bawaan: berkas sementara di memori; skrip wajib menyebutnya)",
+		"write the recovery sheet to this file (default: a temporary file in memory; a script must name one)"))
 }
 
 // AsOperator runs do as whoever is signed in, and asks for a sign-in if nobody is.

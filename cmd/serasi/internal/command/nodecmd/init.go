@@ -47,8 +47,8 @@ func (o *origin) flags(a Commands, f *pflag.FlagSet) {
 	f.StringVar(&o.from, "from", "", a.T("cadangan balai yang federasinya sudah tidak ada: server mulai dengan kasusnya",
 		"backup of a balai whose federation is gone: the node begins with its cases"))
 	f.StringVar(&o.recovery, "recovery", "", a.T("berkas kunci pemulihan, bersama --from", "file of the recovery key, with --from"))
-	f.StringVar(&o.sheet, "sheet", "", a.T("tulis lembar pemulihan ke berkas ini (bawaan: tampil di terminal; untuk skrip, DIR.sheet)",
-		"write the recovery sheet to this file (default: shown at a terminal; for a script, DIR.sheet)"))
+	f.StringVar(&o.sheet, "sheet", "", a.T("tulis lembar pemulihan ke berkas ini (bawaan: tampil di terminal; skrip wajib menyebutnya)",
+		"write the recovery sheet to this file (default: shown at a terminal; a script must name one)"))
 	f.BoolVar(&o.inPlace, "in-place", false, "")
 	f.Lookup("in-place").Hidden = true
 }

@@ -101,6 +101,9 @@ func (s *setup) setFirstKeyOffline(ctx context.Context) error {
 	if !s.canStopNode(ctx) { // the key stays on the list, and the run after the IT admin's first sign-in makes it
 		return nil
 	}
+	if err := backupcmd.New(s.App).NeedSheetFile(s.in.sheet); err != nil {
+		return err
+	}
 	if err := s.stopNode(); err != nil {
 		return err
 	}
