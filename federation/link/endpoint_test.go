@@ -80,11 +80,13 @@ func testStrangersAreRefused(t *testing.T) {
 		echo(t, nodes[0], proto)
 	}
 	member, thief := nodes[1].self, identity(t, "ANT") // the thief has the right name and a key of its own
+	classic := []tls.CurveID{tls.X25519}
 	tests := map[string]struct {
 		who    link.Identity
 		protos []string
 		max    uint16
-		none   bool // no certificate
+		curves []tls.CurveID // nil: Go's defaults, which every earlier release offers
+		none   bool          // no certificate
 		want   string
 	}{
 		"stolen name on gRPC":        {who: thief, protos: []string{link.GRPC}, want: link.RefusedStranger},
@@ -95,6 +97,8 @@ func testStrangersAreRefused(t *testing.T) {
 		"no certificate":             {none: true, protos: []string{link.GRPC}, want: link.RefusedOther},
 		"no certificate to join":     {none: true, protos: []string{link.Join}, want: link.RefusedOther},
 		"member with TLS 1.2":        {who: member, protos: []string{link.GRPC}, max: tls.VersionTLS12, want: link.RefusedVersion},
+		"member with X25519 alone":   {who: member, protos: []string{link.GRPC}, curves: classic, want: link.RefusedOther},
+		"newcomer with X25519 alone": {who: thief, protos: []string{link.Join}, curves: classic, want: link.RefusedOther},
 		"member on HTTP/1.1":         {who: member, protos: []string{"http/1.1"}, want: link.RefusedProtocol},
 		"member without ALPN":        {who: member, want: link.RefusedProtocol},
 		"member with two protocols":  {who: member, protos: []string{link.GRPC, link.Raft}, want: link.RefusedProtocol},
@@ -105,6 +109,7 @@ func testStrangersAreRefused(t *testing.T) {
 		virtual.Step(t, name, func(t *testing.T) {
 			before := nodes[0].endpoint.Stats().Refused[tt.want]
 			conf := &tls.Config{InsecureSkipVerify: true, NextProtos: tt.protos, MaxVersion: tt.max} // the stranger does not care whom it reaches
+			conf.CurvePreferences = tt.curves
 			if !tt.none {
 				conf.Certificates = []tls.Certificate{certificate(t, tt.who)}
 			}

@@ -15,10 +15,12 @@ import (
 
 // tlsConfig is what both sides always ask for. Session tickets are off: Go does
 // not check a chain again when a session is resumed, so a revoked node could
-// come back with one.
+// come back with one. The only key exchange is the post-quantum hybrid, so that
+// neither a peer nor a change of Go's defaults can weaken recorded traffic.
 func tlsConfig(self Identity) *tls.Config {
 	return &tls.Config{
 		MinVersion:             tls.VersionTLS13,
+		CurvePreferences:       []tls.CurveID{tls.X25519MLKEM768},
 		Certificates:           []tls.Certificate{self.forTLS()},
 		SessionTicketsDisabled: true,
 		Time:                   func() time.Time { return anyDay },
