@@ -44,12 +44,24 @@ func RecipientOf(key string) (string, error) {
 
 // ParseRecipients reads the public halves of keys. The error is Invalid.
 func ParseRecipients(text string) ([]age.Recipient, error) {
-	//nolint:staticcheck // the keys of pieces are X25519, and so may be a recovery key that a balai has brought
+	//nolint:staticcheck // the keys of pieces are X25519, and so may be a recovery key from an earlier release
 	to, err := age.ParseRecipients(strings.NewReader(text))
 	if err != nil {
 		return nil, domain.Invalid.Because("the recovery key is not one")
 	}
 	return to, nil
+}
+
+// CheckPostQuantum returns Invalid unless recipients may become a node's recovery key. Whoever has kept a backup for
+// an X25519 key could read it with a later quantum computer. Such a key that is in force already keeps working.
+func CheckPostQuantum(recipients string) error {
+	if _, err := ParseRecipients(recipients); err != nil {
+		return err
+	}
+	if _, err := age.ParsePostQuantumRecipients(strings.NewReader(recipients)); err != nil {
+		return domain.Invalid.Because("a new recovery key must be post-quantum: make one with serasi recovery replace")
+	}
+	return nil
 }
 
 // SealFor seals a short text for age recipients.

@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/store"
 	"serasi/node/server/datadir"
 )
@@ -42,6 +43,9 @@ func (s *Service) chooseKey(ctx context.Context, by domain.Actor, recipient stri
 	if err := store.CheckRecipients(recipient); err != nil {
 		return err
 	}
+	if err := recoverykey.CheckPostQuantum(recipient); err != nil {
+		return err
+	}
 	ask := access.TwoPersonRequest{
 		Act: access.SecondKey, About: KeyFingerprint(recipient), Change: access.TwoPersonChange{Recipient: recipient},
 	}
@@ -53,6 +57,10 @@ func (s *Service) chooseKey(ctx context.Context, by domain.Actor, recipient stri
 
 // storeKey puts a key in force. It opens none of the earlier backups, so a new one is made and read back at once.
 func (s *Service) storeKey(tx domain.Tx, recipient string) error {
+	// An earlier release may have stored the request that a second person now confirms.
+	if err := recoverykey.CheckPostQuantum(recipient); err != nil {
+		return err
+	}
 	tx.After(s.wake)
 	return putKey(tx, recipient)
 }
@@ -67,6 +75,9 @@ func SetFirstKey(ctx context.Context, cfg datadir.Config, recipient string, isTy
 }
 
 func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTypedBack bool) error {
+	if err := recoverykey.CheckPostQuantum(recipient); err != nil {
+		return err
+	}
 	var inForce string
 	if err := f.Setting(recipientID, &inForce); err != nil {
 		return err
