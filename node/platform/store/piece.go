@@ -68,11 +68,29 @@ func eachEntry(text []byte, f func(kind byte, payload []byte) error) error {
 // itself would add 1.6 KB to each piece. Keep the recipient secret: without it a quantum computer
 // has nothing to attack.
 func NewPieceKey(recovery string) (recipient string, sealed []byte, err error) {
+	return newPieceKey(recovery, nil)
+}
+
+// RenewPieceKey is NewPieceKey for a generation that has pieces for the sealed key former already. The new sealed key
+// opens those too: it is an age identity file with one more line. identity is the secret half of the recovery key.
+func RenewPieceKey(identity string, former []byte) (recipient string, sealed []byte, err error) {
+	recovery, err := recoverykey.RecipientOf(identity)
+	if err != nil {
+		return "", nil, err
+	}
+	earlier, err := recoverykey.Unseal(identity, former)
+	if err != nil {
+		return "", nil, err
+	}
+	return newPieceKey(recovery, append([]byte("\n"), earlier...))
+}
+
+func newPieceKey(recovery string, furtherLines []byte) (recipient string, sealed []byte, err error) {
 	id, err := age.GenerateX25519Identity() //nolint:staticcheck // not post-quantum, so its recipient stays secret
 	if err != nil {
 		return "", nil, fmt.Errorf("store: key of pieces: %w", err)
 	}
-	sealed, err = recoverykey.SealFor(recovery, []byte(id.String()))
+	sealed, err = recoverykey.SealFor(recovery, append([]byte(id.String()), furtherLines...))
 	return id.Recipient().String(), sealed, err
 }
 

@@ -84,7 +84,7 @@ type cutter struct {
 	tidiedAt time.Time
 	urgent   map[name]bool // documents of the generation that go first
 
-	canInherit bool     // the store continues the generation on the shelf, but a former key signed that
+	canInherit bool     // the store continues the generation on the shelf, but that has a former key
 	renewal    *renewal // nil unless a base is being sealed beside the batches
 }
 
@@ -98,9 +98,10 @@ func openCutter(f *datadir.Folder) (c *cutter, err error) {
 	}
 	g, l, ok := c.generation()
 	continues := ok && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String()
-	sameKey := g.base.signer().Equal(f.ID.PublicKey()) // backup peers take nothing under a former key
-	c.canInherit = continues && !sameKey
-	if continues && sameKey {
+	sameSigner := g.base.signer().Equal(f.ID.PublicKey())             // backup peers take nothing under a former key
+	sameKeys := sameSigner && slices.Index(l.parts, c.chain.Key) == 0 // a base must list the key that opens its batches
+	c.canInherit = continues && !sameKeys
+	if continues && sameKeys {
 		c.named = map[string]bool{}
 		for _, p := range g.pieces(l) {
 			if p.document {

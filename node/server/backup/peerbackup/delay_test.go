@@ -18,6 +18,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/loop"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/replication/ledger"
@@ -322,6 +323,38 @@ func TestWorkReachesThePeersAtOnceUnderANewKey(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestEachRestoreRenewsTheKeyOfPieces(t *testing.T) {
+	t.Parallel()
+	wait.Bubble(t, func(t *testing.T) {
+		w, mgl := settledWorld(t)
+		mgl.writeManyCases()
+		mgl.waitKept()
+		former := mgl.offer.Load().chain
+		formerKey, err := w.wardAt("GWA").read(former.Key)
+		w.must(err)
+		formerIdentity, err := recoverykey.Unseal(w.recovery, formerKey)
+		w.must(err)
+
+		mgl = mgl.restoreWithNewKey().start()
+		mgl.saveAndExpect("dengan kunci baru", "GWA", "SRK")
+		if mgl.offer.Load().Recipient == former.Recipient {
+			t.Error("the restored node has the former public key")
+		}
+		peer := w.wardAt("GWA")
+		batch, err := peer.read(peer.generations()[0].last().Body)
+		w.must(err)
+		if _, err := recoverykey.Unseal(string(formerIdentity), batch); err == nil {
+			t.Error("the former key opens the restored node's work")
+		}
+
+		back, _, err := w.burn()
+		w.must(err)
+		if noteOf(back, "case19") == "" || noteOf(back, "owner") != "dengan kunci baru" {
+			t.Error("the next restore lacks the work under one of the two keys")
+		}
+	})
 }
 
 func TestARestoredNodeSendsToAllPeersWhenTheLastHasAnswered(t *testing.T) {

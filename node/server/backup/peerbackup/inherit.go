@@ -24,9 +24,9 @@ func (c *cutter) inherit(ctx context.Context) error {
 	if err := c.rememberHashes(ctx); err != nil {
 		return err
 	}
-	d := draft{made: g.base.made(), digests: c.digests()}
+	d := draft{made: g.base.made(), digests: c.digests(), list: list{parts: []name{c.chain.Key}}}
 	listed := map[name]bool{}
-	for _, p := range g.pieces(l)[1:] { // the first is the list itself
+	for _, p := range g.pieces(l)[2:] { // after the list itself and its key, which a restore has renewed
 		switch {
 		case !p.document:
 			d.parts = append(d.parts, p.name)
@@ -64,42 +64,50 @@ func (f *fetch) keepForInheritance(ctx context.Context, node *datadir.Folder, re
 	if err != nil {
 		return err
 	}
-	key, err := f.shelf.read(from.parts[0])
-	if err != nil {
-		return err
-	}
-	if c.Recipient, err = recipientOfPieces(recovery, key); err != nil {
-		return err
-	}
 	recipient, err := recoverykey.RecipientOf(recovery)
 	if err != nil {
 		return err
 	}
-	if err := f.linkPieces(filepath.Join(node.Config.Dir, ownFolder)); err != nil {
+	own, err := f.linkPieces(filepath.Join(node.Config.Dir, ownFolder))
+	if err != nil {
 		return err
 	}
-	c.Recovery, c.Key = nameOf([]byte(recipient)), from.parts[0]
+	if c.Recipient, c.Key, err = renewKey(own, from.parts[0], recovery); err != nil {
+		return err
+	}
+	c.Recovery = nameOf([]byte(recipient))
 	c.Base, c.Begun, c.At = from.base.name, from.base.made(), from.at
 	c.Raft, c.Unsure = id.Raft.String(), true
 	return node.SaveSetting(ctx, chainRow, c)
 }
 
-func recipientOfPieces(recovery string, sealedKey []byte) (string, error) {
-	identity, err := recoverykey.Unseal(recovery, sealedKey)
+// renewKey puts a new key of pieces on the shelf, which also opens the pieces of the former one. Whoever had the lost
+// machine knows the former public key, and could use it to read the restored node's pieces with a quantum computer.
+func renewKey(own *shelf, former name, recovery string) (recipient string, key name, _ error) {
+	sealed, err := own.read(former)
 	if err != nil {
-		return "", err
+		return "", key, err
 	}
-	return recoverykey.RecipientOf(string(identity))
+	if recipient, sealed, err = store.RenewPieceKey(recovery, sealed); err != nil {
+		return "", key, err
+	}
+	if key, err = own.put(sealed); err != nil {
+		return "", key, err
+	}
+	if err := syncPath(own.path(key)); err != nil {
+		return "", key, err
+	}
+	return recipient, key, own.syncPieces()
 }
 
 // linkPieces makes a shelf of the replayed generation in dir. Hard links leave the downloads in place for another try.
-func (f *fetch) linkPieces(dir string) error {
+func (f *fetch) linkPieces(dir string) (*shelf, error) {
 	if err := os.RemoveAll(dir); err != nil {
-		return err
+		return nil, err
 	}
 	own, err := openShelf(dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	from := f.replayed
 	for _, p := range from.pieces(from.list) {
@@ -107,15 +115,15 @@ func (f *fetch) linkPieces(dir string) error {
 			continue
 		}
 		if err := os.Link(f.shelf.path(p.name), own.path(p.name)); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	if err := own.syncPieces(); err != nil {
-		return err
+		return nil, err
 	}
 	var records []record
 	for _, l := range slices.Concat([]link{from.base}, from.batches) {
 		records = append(records, record{since: l.made(), link: l})
 	}
-	return own.rewriteLinks(records)
+	return own, own.rewriteLinks(records)
 }
