@@ -94,7 +94,7 @@ func (f *fetch) usable() (links []link, givenUp []position) {
 	for _, code := range slices.Sorted(maps.Keys(f.copies)) {
 		c := f.copies[code]
 		if found && !chosen.covers(c) {
-			f.sources[code].GivenUp = true
+			f.sources[code].GivenUp, f.sources[code].GivenUpUntil = true, c.top.last().made()
 			givenUp = append(givenUp, c.top.last().position())
 			if c.whole.base.signed != nil {
 				givenUp = append(givenUp, c.whole.last().position())

@@ -59,6 +59,24 @@ func TestAStaleBackupPeerNeverWinsUnasked(t *testing.T) {
 	}
 }
 
+// SRK has the start of a new chain, and not yet all parts of its base.
+func TestGivenUpWorkHasATimeAlsoWithoutAWholeCopy(t *testing.T) {
+	made := time.UnixMilli(1_800_000_000_000)
+	copyOf := func(chain, rank uint64) keptCopy {
+		base := link{linkHead: linkHead{Base: true, Chain: chain, Rank: rank, Made: made.UnixMilli()}}
+		return keptCopy{top: generation{base: base}}
+	}
+	f := &fetch{
+		chosen:  "GWA",
+		copies:  map[domain.BalaiCode]keptCopy{"GWA": copyOf(1, 1), "SRK": copyOf(3, 2)},
+		sources: map[domain.BalaiCode]*Source{"GWA": {Until: made}, "SRK": {}},
+	}
+	f.usable()
+	if got := f.sources["SRK"]; !got.GivenUp || !got.GivenUpUntil.Equal(made) {
+		t.Errorf("the peer that was not chosen: %+v", got)
+	}
+}
+
 // wantTheChosenCopy restores from each backup peer in turn, and expects that peer's state.
 func (w *world) wantTheChosenCopy(t *testing.T) {
 	t.Helper()

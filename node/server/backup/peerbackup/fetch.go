@@ -33,7 +33,8 @@ type Source struct {
 	Short  bool             `json:"short,omitempty"`  // the other has more: this one was away, or holds back the end
 	False  bool             `json:"false,omitempty"`  // it gave what the balai has not signed, or lacked what it claimed
 
-	GivenUp bool `json:"givenUp,omitempty"` // it has work that the chosen backup peer lacks
+	GivenUp      bool      `json:"givenUp,omitempty"`     // it has work that the chosen backup peer lacks
+	GivenUpUntil time.Time `json:"givenUpUntil,omitzero"` // how far that work reaches, also if its copy is not whole
 }
 
 // A fetch brings what the backup peers have of a balai onto a shelf.

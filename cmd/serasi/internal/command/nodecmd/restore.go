@@ -213,7 +213,7 @@ func (a Commands) tellRestored(got peerbackup.Restored) {
 				"%s gave something that this balai has not signed, or lacked what it claimed. Tell the federation officers."), s.Balai)
 		case s.GivenUp:
 			warn(a.T("%s punya data lain, sampai %s; itu diabaikan.", "%s has other work, until %s; that is given up."),
-				s.Balai, a.Time(s.Until))
+				s.Balai, a.Time(s.GivenUpUntil))
 		case s.Silent:
 			warn(a.T("%s tidak menjawab, dan mungkin punya lebih banyak; serasi doctor akan memberi tahu.", "%s did not answer and may have more; serasi doctor will tell."), s.Balai)
 		case s.Until.IsZero():
