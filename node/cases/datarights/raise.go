@@ -33,6 +33,9 @@ func (s *Service) answerNotice(tx domain.Tx, w feature.SubjectNotice) (err error
 	if w.Kind == feature.CorrectionRequest {
 		return s.forwarder.update(tx, w.Cases[0])
 	}
+	if w.Kind == feature.Hide {
+		return s.beginHiding(tx, w.Cases[0], w.Offer)
+	}
 	cases, sheet := w.Cases, s.cfg.NewID()
 	if w.Kind == feature.Restriction || w.Kind == feature.Correction { // they are about the person
 		if cases, err = domain.CasesIncludingConfidential(tx, w.Cases[0]); err != nil {
@@ -87,6 +90,19 @@ func (s *Service) begin(tx domain.Tx, r *row, o occasion) error {
 	}
 	return s.save(tx, r)
 }
+
+// beginHiding asks one balai to hide an offer. It gets the same message as for a restriction, and so learns no reason.
+func (s *Service) beginHiding(tx domain.Tx, c domain.Case, offer feature.Holding) error {
+	r := s.newRow(feature.Hide, c, s.cfg.NewID())
+	s.originate(r, c)
+	if err := s.spread(tx, r, []feature.Holding{offer}, nil, News{}); err != nil {
+		return err
+	}
+	return s.save(tx, r)
+}
+
+// hidesOwnOffer reports whether beginHiding made r. Every other row of that kind was heard from another balai.
+func (r *row) hidesOwnOffer() bool { return r.Kind == feature.Hide && r.From == "" }
 
 // beginErasure is the last moment at which the case can say who holds something. If another balai has
 // asked for this erasure, that wish goes on.
@@ -207,7 +223,8 @@ func (s *Service) answerHandover(tx domain.Tx, h feature.Handover) error {
 		return err
 	}
 	list, err := rowsWhere(tx, func(r row) bool {
-		return r.Case == h.Case.ID && (r.Kind == feature.Restriction || r.Kind == feature.Hide)
+		restricts := r.Kind == feature.Restriction || r.Kind == feature.Hide
+		return r.Case == h.Case.ID && restricts && !r.hidesOwnOffer()
 	})
 	if err != nil {
 		return err

@@ -16,7 +16,7 @@ import (
 // all others need the grant, and once it is erased it is the head's.
 func knows(by domain.Actor, r row, c domain.Case) bool {
 	switch {
-	case slices.Contains(by.Roles, domain.DPO):
+	case slices.Contains(by.Roles, domain.DPO) && !r.hidesOwnOffer(): // that is no request of the person, and only shows the secret
 		return true
 	case c.ID != "":
 		return c.OpensTo(by.Grants)

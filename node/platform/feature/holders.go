@@ -20,6 +20,7 @@ const (
 	InError     SubjectNoticeKind = "in error"   // an entry of the file was entered in error
 	Reinstated  SubjectNoticeKind = "reinstated" // that was undone
 	// Hide takes the place of a withdrawal or a restriction for a holder that does not know the person's secret.
+	// It also goes by itself to a balai that has read an offer of a case that has become confidential since.
 	Hide SubjectNoticeKind = "hide"
 )
 
@@ -31,7 +32,7 @@ const CorrectionRequest SubjectNoticeKind = "correction request"
 var SubjectNoticeKinds = []SubjectNoticeKind{Withdrawal, Restriction, Correction, Died, Alive, Erasure, Hide, InError, Reinstated}
 
 // SubjectNotice is the fact that somebody here has recorded a withdrawal, a restriction or a correction, or that
-// two people have decided an erasure and the case is about to go. A death has a fact of its own.
+// two people have decided an erasure and the case is about to go, or that an offer must be hidden. A death has a fact of its own.
 //
 // Whoever holds something of the person must hear of it. Only the feature that tells them has to answer it:
 // what leaves from now on asks package disclosure.
@@ -42,6 +43,7 @@ type SubjectNotice struct {
 	Claims  []domain.IdentityDetail // that correct what was known
 	Before  domain.Person           // as known before that correction
 	Local   bool                    // an erasure at the end of this balai's own term, which binds nobody else
+	Offer   Holding                 // of Hide: the only thing to hide
 }
 
 // TheFile is the way of a balai that has or had the case itself.

@@ -17,9 +17,6 @@ import (
 	"serasi/replication/ledger"
 )
 
-// wayOffer is that of a balai which has read the summary of an offer or a service referral, and has no file.
-const wayOffer = "referral"
-
 // Shares say who holds the file of a case, and who an offer.
 func (svc *Service) Shares() []feature.Share {
 	return []feature.Share{
@@ -27,7 +24,10 @@ func (svc *Service) Shares() []feature.Share {
 			Way: feature.TheFile, Posts: []string{"notes", "marks"}, Hears: feature.SubjectNoticeKinds,
 			Given: svc.fileHolders, Held: svc.heldCase, ErasedAt: svc.cfg.Documents.ErasedAt,
 		},
-		{Way: wayOffer, Hears: feature.SubjectNoticeKinds, Given: offerHolders, Held: svc.heldOffer, Hide: hideOffer, Correct: correctOffer},
+		{
+			Way: record.WayOffer, Hears: feature.SubjectNoticeKinds,
+			Given: offerHolders, Held: svc.heldOffer, Hide: hideOffer, Correct: correctOffer,
+		},
 	}
 }
 
@@ -209,9 +209,8 @@ func offerHolders(tx domain.Tx, c domain.Case) (list []feature.Holding, err erro
 		if rec.Box != referral.Out || rec.Kind == referral.Transfer && rec.Accepted {
 			return
 		}
-		h := feature.Holding{
-			Thing: feature.Thing{Way: wayOffer, Ref: string(rec.ID)}, Holder: rec.To, Since: rec.Created, Unaware: p.HasUntoldSecret(c),
-		}
+		h := rec.OfferHolding()
+		h.Unaware = p.HasUntoldSecret(c)
 		h.Idle = rec.Kind == referral.Transfer || rec.HasEnded() && rec.Stage != ledger.Closed.String()
 		if s := p.Summary; s != nil {
 			h.Kinds = feature.Outline{Initials: s.Initials, AgeBand: s.AgeBand, Sex: s.Sex, Region: s.Region}.Kinds()
@@ -242,32 +241,29 @@ func (svc *Service) heldOffer(tx domain.Tx, from domain.BalaiCode, t feature.Thi
 	return heldIn(tx, rec)
 }
 
-// hideOffer leaves a service alone that is under way: those who give it have no grant.
 func hideOffer(tx domain.Tx, ref string) error {
-	return changeSummary(tx, ref, func(rec record.Record, s *referral.Summary) {
-		if all := slices.Clone(domain.ConfidentialityGroups); rec.HasEnded() {
-			s.Confidentiality = &all
-		}
-	})
+	rec, err := record.Need(tx, domain.HandoffID(ref))
+	if err != nil {
+		return err
+	}
+	return record.HideOffer(tx, rec)
 }
 
 func correctOffer(tx domain.Tx, ref string, right feature.Outline) error {
-	return changeSummary(tx, ref, func(_ record.Record, s *referral.Summary) {
-		s.Initials, s.AgeBand = cmp.Or(right.Initials, s.Initials), cmp.Or(right.AgeBand, s.AgeBand)
-		s.Sex, s.Region = cmp.Or(right.Sex, s.Sex), cmp.Or(right.Region, s.Region)
-	})
-}
-
-func changeSummary(tx domain.Tx, ref string, change func(record.Record, *referral.Summary)) error {
 	rec, err := record.Need(tx, domain.HandoffID(ref))
 	if err != nil {
 		return err
 	}
 	p, err := record.LoadCorrespondence(tx, rec)
-	if err != nil || p.Summary == nil {
+	if err != nil {
 		return err
 	}
-	change(rec, p.Summary)
+	s := p.Summary
+	if s == nil {
+		return nil
+	}
+	s.Initials, s.AgeBand = cmp.Or(right.Initials, s.Initials), cmp.Or(right.AgeBand, s.AgeBand)
+	s.Sex, s.Region = cmp.Or(right.Sex, s.Sex), cmp.Or(right.Region, s.Region)
 	if err := record.PutCorrespondence(tx, rec, p); err != nil {
 		return err
 	}

@@ -105,6 +105,10 @@ type Record struct {
 	HiddenAt []domain.BalaiCode `json:"hiddenAt,omitempty"`
 	// HideFailed is true if a balai that was asked to make its copy of the case confidential has not done so.
 	HideFailed bool `json:"hideFailed,omitempty"`
+	// HideAsked is true once the destination was asked to hide this offer, because the case had become confidential.
+	HideAsked bool `json:"hideAsked,omitempty"`
+	// HideAtEnd is true while the sender's request to hide this offer waits for the offer to end here.
+	HideAtEnd bool `json:"hideAtEnd,omitempty"`
 }
 
 // LedgerID returns the record's id as a ledger.ID.

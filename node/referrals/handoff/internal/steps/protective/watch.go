@@ -39,18 +39,25 @@ func (svc *Service) Run(ctx context.Context) {
 func (svc *Service) FollowStanding(ctx context.Context) error {
 	svc.standingMu.Lock()
 	defer svc.standingMu.Unlock()
-	var due []domain.HandoffID
+	var due, toHide []domain.HandoffID
 	var now rowcache.Moment
 	var failed error // one handoff that fails holds back no other
 	err := svc.cfg.Store.View(func(tx domain.Tx) error {
 		now = rowcache.MomentOf(tx)
 		list, err := svc.touched(tx)
 		for _, rec := range list {
+			if isHidingDue(rec) {
+				toHide = append(toHide, rec.ID)
+				continue
+			}
 			stop, err1 := svc.stopToFollow(tx, rec)
 			hide, err2 := svc.hidingToTell(tx, rec)
 			marked, err3 := svc.dangerIsDue(tx, rec)
 			outdated, err4 := isDeathOutdated(tx, rec)
-			if failed = errors.Join(failed, err1, err2, err3, err4); stop != nil || hide || marked || outdated {
+			offered, err5 := offerToHide(tx, rec)
+			failed = errors.Join(failed, err1, err2, err3, err4, err5)
+			isDue := stop != nil || hide || marked || outdated || offered != nil
+			if isDue {
 				due = append(due, rec.ID)
 			}
 		}
@@ -62,13 +69,20 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 		hideErr := svc.cfg.Records.Update(ctx, id, svc.tellHiding)
 		dangerErr := svc.cfg.Records.Update(ctx, id, svc.followDanger)
 		deathErr := svc.cfg.Records.Update(ctx, id, svc.followDeathAfterEnd)
-		failed = errors.Join(failed, stopErr, hideErr, dangerErr, deathErr)
+		offerErr := svc.cfg.Records.Update(ctx, id, svc.askToHideOffer)
+		failed = errors.Join(failed, stopErr, hideErr, dangerErr, deathErr, offerErr)
+	}
+	for _, id := range toHide {
+		hideErr := svc.cfg.Records.Update(ctx, id, hideEndedOffer)
+		failed = errors.Join(failed, hideErr)
 	}
 	if err = errors.Join(err, failed); err == nil {
 		svc.standingSeen, svc.standingBegun = now, true
 	}
 	return err
 }
+
+func isWatched(rec record.Record) bool { return !rec.Erased && (rec.Case != "" || isHidingDue(rec)) }
 
 // touched returns the handoffs whose person may stand differently than at the last look.
 func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
@@ -79,7 +93,7 @@ func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
 		known = known && svc.standingSeen.Written(tx, t, func(owner, _ string) { stops[owner] = true })
 	}
 	if !known {
-		return record.Where(tx, func(r record.Record) bool { return r.Case != "" && !r.Erased })
+		return record.Where(tx, isWatched)
 	}
 	delete(ids, "") // it stands for the rows of an erased owner, which are never handoffs
 
@@ -105,7 +119,7 @@ func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
 	}
 	for _, id := range slices.Sorted(maps.Keys(ids)) {
 		rec, _, also := record.Load(tx, id)
-		if err = errors.Join(err, also); rec.Case != "" && !rec.Erased {
+		if err = errors.Join(err, also); isWatched(rec) {
 			list = append(list, rec)
 		}
 	}
