@@ -273,7 +273,7 @@ func checkOneOfThreeVoters(t *testing.T, c *nodetest.Cluster, b *nodetest.Balai)
 	if q := realmOf(b).Quorum; q != (membership.Quorum{Voters: 3, Needed: 2, Heard: 1}) {
 		t.Errorf("the federation's quorum is %+v", q)
 	}
-	metrics := string(b.Page("/metrics"))
+	metrics := string(b.Metrics())
 	for _, want := range []string{"serasi_raft_voters 3\n", "serasi_raft_quorum 0\n"} {
 		if !strings.Contains(metrics, want) {
 			t.Errorf("the metrics lack %q", want)
