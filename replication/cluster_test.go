@@ -306,9 +306,12 @@ func (c *cluster) cutPower(code ledger.NodeID) {
 	if s.replica() == nil {
 		return
 	}
+	wasCut := c.mesh.isCut(code)
+	c.mesh.set(string(code), true) // nobody may hear what the node still does while it is closed
 	disk, log := copyOfDisk(c.t, s.conf.Dir), logStateOf(code, s.replica())
 	c.switchOff(code)
 	s.conf.Dir, s.lastLog = disk, log
+	c.mesh.set(string(code), wasCut)
 }
 
 func logStateOf(code ledger.NodeID, r replica) logState {

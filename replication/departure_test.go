@@ -161,6 +161,7 @@ func TestAFollowerAcceptsTheVoterThatReplacesALeaver(t *testing.T) {
 		c.switchOff("DDD")
 		c.decide("AAA", ledger.Seat, ledger.FederationSubject(), &ledger.SeatBody{Voters: []ledger.NodeID{"FFF"}})
 		c.requireVoters("FFF", "FFF")
+		c.pass(2 * time.Minute) // the leader's next call to EEE then has all these entries in one batch
 		return c
 	}
 	virtual.Run(t, "the voter that was off", func(t *testing.T) {

@@ -336,10 +336,22 @@ func (s *memberSchedule) remove(act ledger.Act) {
 	default:
 	}
 	s.step("%s: %v", code, act)
-	if s.carryOut(actor, act, ledger.MemberSubject(code), body) {
-		s.barred[code] = act
-		s.departureLeaders = append(s.departureLeaders, s.answeredBy)
+	wasVoter := s.memberAt(s.via, code).Voter
+	if !s.carryOut(actor, act, ledger.MemberSubject(code), body) {
+		return
 	}
+	s.barred[code] = act
+	s.departureLeaders = append(s.departureLeaders, s.answeredBy)
+	if wasVoter && s.random.IntN(2) == 0 {
+		s.fillSeat()
+	}
+}
+
+// fillSeat names new voters. It then waits, so that a member that is off gets the departure and the promotions in one batch.
+func (s *memberSchedule) fillSeat() {
+	s.demandCommit()
+	s.seat()
+	s.pass(80 * time.Second)
 }
 
 // endReferralOf has a member begin and end a referral, on which the rule for its leave then depends.
@@ -350,7 +362,7 @@ func (s *memberSchedule) endReferralOf(code, to ledger.NodeID) {
 		return
 	}
 	s.counts.decisions.Add(-1)
-	if behind := pick(s.random, s.members...); behind != s.via && s.random.IntN(2) == 0 {
+	if behind := pick(s.random, s.members...); behind != s.via {
 		s.pass(2 * time.Second)
 		s.step("%s is switched off while %s has an open referral", behind, code)
 		s.switchOff(behind)

@@ -157,16 +157,10 @@ func (s *schedule) fault(code ledger.NodeID) {
 	}
 }
 
-func (s *schedule) isCut(code ledger.NodeID) bool {
-	s.mesh.mu.Lock()
-	defer s.mesh.mu.Unlock()
-	return s.mesh.cut[string(code)]
-}
-
 // endFault brings back the first node from this one on that is off or cut off.
 func (s *schedule) endFault(from ledger.NodeID) {
 	for _, code := range append([]ledger.NodeID{from, s.any(), s.any()}, s.codes...) {
-		if !s.isOn(code) || s.isCut(code) {
+		if !s.isOn(code) || s.mesh.isCut(code) {
 			s.log(code, "is back")
 			s.mesh.set(string(code), false)
 			s.switchOn(code)
@@ -238,9 +232,9 @@ func (s *schedule) revertMachine(code ledger.NodeID) {
 		return
 	}
 	watched := false
-	if s.isOn(code) && !s.isCut(code) {
+	if s.isOn(code) && !s.mesh.isCut(code) {
 		leader := s.nodes[code].Status().Leader
-		isThere := leader != "" && leader != code && s.isOn(leader) && !s.isCut(leader)
+		isThere := leader != "" && leader != code && s.isOn(leader) && !s.mesh.isCut(leader)
 		watched = isThere && !s.areOlder && s.nodes[leader].Status().Role == replication.Leader
 	}
 	s.revert(code)

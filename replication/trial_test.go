@@ -170,9 +170,7 @@ func (tr *trial) cutPower(code ledger.NodeID) {
 	if !tr.isOn(code) {
 		return
 	}
-	tr.mesh.mu.Lock()
-	wasCut := tr.mesh.cut[string(code)]
-	tr.mesh.mu.Unlock()
+	wasCut := tr.mesh.isCut(code)
 	tr.mesh.set(string(code), true)
 	disk := tr.copyOf(tr.nodes[code].conf.Dir)
 	tr.switchOff(code)

@@ -224,6 +224,12 @@ func (m *mesh) set(code string, cut bool) {
 	m.cut[code] = cut
 }
 
+func (m *mesh) isCut(code ledger.NodeID) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.cut[string(code)]
+}
+
 // refuseDials makes new Raft connections fail in one direction.
 func (m *mesh) refuseDials(from, to ledger.NodeID, isRefused bool) {
 	m.mu.Lock()
