@@ -113,17 +113,17 @@ func newCluster(t *testing.T, founders int, tune func(*replication.Config), rele
 		}
 	}
 	c.mesh.admits = c.admits
-	t.Cleanup(func() {
+	for _, code := range c.members {
+		c.configure(code, c.members)
+		c.require(replication.Found(c.servers[code].conf, c.fed.genesis))
+	}
+	t.Cleanup(func() { // registered after the first folder, so that the nodes are closed before the folders are removed
 		for _, s := range c.servers {
 			if r := s.replica(); r != nil {
 				_ = r.Close() // a test that cares switches it off by itself
 			}
 		}
 	})
-	for _, code := range c.members {
-		c.configure(code, c.members)
-		c.require(replication.Found(c.servers[code].conf, c.fed.genesis))
-	}
 	c.switchOn(c.members...)
 	c.requireLevel(c.members)
 	c.decide(c.members[0], ledger.Switch, ledger.FederationSubject(), &ledger.SwitchBody{Version: ledger.Initial})

@@ -62,8 +62,7 @@ func (s *memberSchedule) nextOfMajority(core []ledger.NodeID) (next ledger.NodeI
 		return pick(s.random, lacking...), true
 	}
 	outside := slices.DeleteFunc(able, func(code ledger.NodeID) bool { return slices.Contains(core, code) })
-	hasSender := slices.ContainsFunc(core, func(code ledger.NodeID) bool { return s.barred[code] == 0 })
-	if isEnough := hasSender && len(s.informed(core)) == len(core); isEnough || len(outside) == 0 {
+	if isEnough := len(core) > 0 && len(s.informed(core)) == len(core); isEnough || len(outside) == 0 {
 		return "", false
 	}
 	return pick(s.random, outside...), true

@@ -204,10 +204,7 @@ func (s *memberSchedule) demandCommit() {
 	hasCommitted := func() bool {
 		core = s.healMajority(core) // Raft's configuration may have changed meanwhile
 		through := pick(s.random, core...)
-		if s.barred[through] != 0 {
-			return false
-		}
-		result, err := s.tryAt(through, s.anyCommand(through), 2*wanTimeout)
+		result, err := s.tryAt(through, s.anyCommand(s.actor()), 2*wanTimeout)
 		if isCommitted := err == nil && result.Refused == ledger.NotRefused; !isCommitted {
 			return false
 		}
@@ -319,11 +316,14 @@ func (s *memberSchedule) seat() {
 	s.carryOut(s.actor(), ledger.Seat, ledger.FederationSubject(), &ledger.SeatBody{Voters: voters})
 }
 
-// remove takes a member out. It leaves out only what a node refuses, or warns of beforehand.
+// remove takes a member out. It leaves out only what a node refuses, or warns of beforehand. A suspension is carried out
+// despite a warning, because the ledger must go on by itself when it is over.
 func (s *memberSchedule) remove(act ledger.Act) {
 	code := pick(s.random, s.active()...)
 	others := slices.DeleteFunc(s.active(), func(other ledger.NodeID) bool { return other == code })
-	if len(others) == 0 || s.at(s.via).OutlookWithout(code, s.isHeard).Stops {
+	isWarned := s.at(s.via).OutlookWithout(code, s.isHeard).Stops
+	isLeftOut := isWarned && act != ledger.Suspend
+	if len(others) == 0 || isLeftOut {
 		return
 	}
 	actor, body := others[0], ledger.Body(&ledger.VerdictBody{})
@@ -342,7 +342,11 @@ func (s *memberSchedule) remove(act ledger.Act) {
 	}
 	s.barred[code] = act
 	s.departureLeaders = append(s.departureLeaders, s.answeredBy)
-	if wasVoter && s.random.IntN(2) == 0 {
+	switch {
+	case isWarned:
+		s.pass(wanTimeout)
+		s.lapse()
+	case wasVoter && s.random.IntN(2) == 0:
 		s.fillSeat()
 	}
 }

@@ -114,7 +114,7 @@ const (
 	OverBudget     Reason = 8  // The balai has sent more commands than its rate limit allows for now.
 	NotYet         Reason = 9  // The command depends on something that is not in the ledger yet.
 	TooManyOpen    Reason = 10 // The balai has too many open invitations, or an officer too many decisions that still lack signatures.
-	StillNeeded    Reason = 11 // The balai cannot leave: it has an open handoff or, before version 6, a case, or is the only voter.
+	StillNeeded    Reason = 11 // The balai cannot go: it has an open handoff or, before version 6, a case, or its vote is needed.
 
 	Malformed       Reason = 32
 	WrongFederation Reason = 33
