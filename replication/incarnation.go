@@ -83,12 +83,12 @@ func (rep *Replica) beginningOf(v ledger.View, code ledger.NodeID) (beginning le
 }
 
 // EventsForFormer is Events for a machine with a TLS certificate that was a member's. It ends where the newest
-// incarnation of that member began, so that a stolen disk cannot follow the federation.
+// incarnation of that member began, or where the member left or was revoked, so that a stolen disk cannot follow the federation.
 func (rep *Replica) EventsForFormer(certificate []byte, from uint64) ([]byte, error) {
 	var last uint64
 	err := rep.View(func(v ledger.View) error {
 		if code, known := v.HolderOfCertificate(certificate); known {
-			last = rep.beginningOf(v, code).N
+			last = max(rep.beginningOf(v, code).N, endOfMembership(v, code))
 		}
 		return nil
 	})
@@ -99,4 +99,13 @@ func (rep *Replica) EventsForFormer(certificate []byte, from uint64) ([]byte, er
 		return nil, errors.New("replication: nobody has replaced the holder of this certificate")
 	}
 	return rep.eventsUpTo(from, last)
+}
+
+// endOfMembership returns the event by which a member left or was revoked, or zero. That event has retired its last key.
+func endOfMembership(v ledger.View, code ledger.NodeID) uint64 {
+	m, _ := v.Member(code)
+	if !m.Standing.Out() || len(m.Sign) == 0 {
+		return 0
+	}
+	return m.Sign[len(m.Sign)-1].Until
 }
