@@ -216,16 +216,17 @@ func testARevokedBalaiIsCutOff(t *testing.T) {
 	c.Decide(srk, "revoke", "BTR")
 	last := len(srk.Events())
 	c.WaitFor("every line of BTR to close", func() bool { return c.Lines("BTR") == 0 })
-	h := btr.Offer(own.ID, "SRK", nil)
+	virtual.Sleep(2 * time.Minute) // it asks the others, who prove its revocation
+	_, err := btr.TryOffer(own.ID, "SRK", nil)
+	wantConflict(t, "an offer of the revoked balai", err, "no member")
 	btr.Act(offered.ID, "accept", nil)
-	c.WaitFor("its commands to be tried", func() bool {
-		tried := 0
+	c.WaitFor("its acceptance to be tried", func() bool {
 		for _, row := range btr.Outbox("") {
-			if (row.Handoff == h.ID || row.Act == "accept" && row.Handoff == offered.ID) && (row.Tries > 1 || row.State == "rejected") {
-				tried++
+			if row.Act == "accept" && row.Handoff == offered.ID {
+				return row.Tries > 1 || row.State == "rejected"
 			}
 		}
-		return tried == 2
+		return false
 	})
 	if over, err := btr.Case(theirs); err != nil || over.Case.State != domain.Open {
 		t.Errorf("the revoked balai cannot read its own case: %s %v", over.Case.State, err)
