@@ -1,7 +1,6 @@
 package member
 
 import (
-	"errors"
 	"slices"
 
 	"serasi/node/cluster/membership"
@@ -58,9 +57,6 @@ func (o outlook) stops() bool {
 // leavesNoVoter reports whether the member concerned has the only vote that counts.
 func (o outlook) leavesNoVoter() bool { return o.risk == membership.RiskStops && len(o.next) == 0 }
 
-// errVoteNeeded is part of the error of a leave or merger that would stop the ledger.
-var errVoteNeeded = errors.New("the other voters are no majority")
-
 var errOnlyVoter = domain.Conflict.Because("this balai is the only voter: the ledger would end with it; " +
 	"have the federation officers name other voters first, with serasi voters")
 
@@ -68,7 +64,7 @@ var errOnlyVoter = domain.Conflict.Because("this balai is the only voter: the le
 func (o outlook) checkMayGo() error {
 	switch {
 	case o.leavesNoVoter():
-		return errors.Join(errOnlyVoter, errVoteNeeded)
+		return errOnlyVoter
 	case o.stops():
 		return voteNeeded(o.silentOf(o.next))
 	}
@@ -77,12 +73,11 @@ func (o outlook) checkMayGo() error {
 
 // voteNeeded is the refusal while the other voters are no majority. silent are those of them that are not heard.
 func voteNeeded(silent []domain.BalaiCode) error {
-	refused := domain.Unavailable.Because("the voters have no majority now; serasi doctor says what to do")
-	if len(silent) > 0 {
-		refused = domain.Unavailable.Because("the other voters would be no majority without this balai; have %s switched on, "+
-			"or have the federation officers name other voters with serasi voters", domain.JoinCodes(silent))
+	if len(silent) == 0 {
+		return domain.Unavailable.Because("the voters have no majority now; serasi doctor says what to do")
 	}
-	return errors.Join(refused, errVoteNeeded)
+	return domain.Unavailable.Because("the other voters would be no majority without this balai; have %s switched on, "+
+		"or have the federation officers name other voters with serasi voters", domain.JoinCodes(silent))
 }
 
 // effectOf works out what would follow if the officers decided a matter.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/hex"
-	"errors"
 	"strings"
 
 	"serasi/node/cluster/membership"
@@ -111,10 +110,10 @@ func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
 // carryOut proposes what officers have decided, if enough of them have.
 func (m *Member) carryOut(ctx context.Context, was motion) (membership.Decision, error) {
 	x, err := m.prepare(ctx, was.matter)
-	if errors.Is(err, errCannotFollow) || errors.Is(err, errVoteNeeded) {
+	if err != nil && m.isOpen(was.Motion) {
 		return membership.Decision{}, err
 	}
-	if err != nil || x.Motion != was.Motion { // another node was quicker
+	if wasOvertaken := err != nil || x.Motion != was.Motion; wasOvertaken { // another node was quicker
 		return m.decision(was, true)
 	}
 	if len(x.have) < x.need {
@@ -129,6 +128,16 @@ func (m *Member) carryOut(ctx context.Context, was motion) (membership.Decision,
 		return membership.Decision{}, refusal(res.Refused)
 	}
 	return m.decision(x, true)
+}
+
+// isOpen reports whether a motion still waits to be carried out. It does if the ledger cannot be read.
+func (m *Member) isOpen(x ledger.Motion) bool {
+	isOpen := true
+	_ = m.view(func(_ *FederationRuntime, v ledger.View) error { // the caller has an error to report already
+		isOpen = v.MotionFor(x.Act, x.Subject, x.Content) == x
+		return nil
+	})
+	return isOpen
 }
 
 func (m *Member) decision(x motion, done bool) (membership.Decision, error) {

@@ -3,7 +3,6 @@ package member
 import (
 	"context"
 	"crypto/ed25519"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,9 +18,6 @@ import (
 
 // askProgramTimeout is how long a switch waits for a member to name its program.
 const askProgramTimeout = 4 * time.Second
-
-// errCannotFollow is part of the error of a switch that would leave a member behind.
-var errCannotFollow = errors.New("a member cannot follow")
 
 // A program is what a member has said of its release.
 type program struct {
@@ -80,7 +76,7 @@ func cannotFollow(version int, running, absent []string) error {
 	default:
 		return nil
 	}
-	return errors.Join(refused, errCannotFollow)
+	return refused
 }
 
 // askPrograms asks all other members at once which program they run.
