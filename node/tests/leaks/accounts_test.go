@@ -121,7 +121,7 @@ func (a *account) send(method, address string, header http.Header, body []byte) 
 	req.Header.Set("Accept-Encoding", "identity")
 	virtual.Sleep(2 * time.Millisecond) // lists are sorted by time
 	asked, sender := time.Now(), a.browser
-	if strings.HasPrefix(address, rest) {
+	if strings.HasPrefix(address, rest) || address == "/metrics" {
 		if sender = a.program; a.token != "" {
 			req.Header.Set("Authorization", "Bearer "+a.token)
 		}
