@@ -136,7 +136,8 @@ func TestNextChange(t *testing.T) {
 		"only invited": {[]raft.Server{have("AAA", v)}, []ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Invited, false)}, "", ""},
 		"two gain a vote": {
 			[]raft.Server{have("AAA", v), have("BBB", n), have("CCC", n)},
-			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Active, true), member("CCC", ledger.Active, true)}, "", "promote BBB",
+			[]ledger.Member{member("AAA", ledger.Active, true), member("BBB", ledger.Active, true), member("CCC", ledger.Active, true)},
+			"", "promote BBB",
 		},
 		"one of the two is away": {
 			[]raft.Server{have("AAA", v), have("BBB", n), have("CCC", n)},

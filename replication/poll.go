@@ -154,7 +154,7 @@ func (rep *Replica) pollOnce() (again bool) {
 	if isDue := isOpen && mayVote && !(was.isAsked && hasLeader); isDue {
 		wasOnline := hasLeader || q.isOfStart && !rep.tracker.Reported().Unconfirmed
 		rep.askMembers(q)
-		isOnline := wasOnline || rep.mostVotersAnswered(q, q.began)
+		isOnline := wasOnline || rep.mostVotersAnswered(q, q.began) || rep.mostLaterVotersAnswered(q)
 		rep.poll.locked(func(*inquiry) { q.isAsked = q.isAsked || isOnline })
 		if isOnline && !was.isAsked && q.isOfStart {
 			rep.leadIfOnlyVoter()
@@ -314,6 +314,19 @@ func (rep *Replica) mostVotersAnsweredFrom(q *inquiry, since time.Time, counts f
 		}
 	}
 	return 2*heard > voters
+}
+
+// mostLaterVotersAnswered counts the voters by the signed events, because those of this node's configuration may be off or gone.
+func (rep *Replica) mostLaterVotersAnswered(q *inquiry) bool {
+	voters, heard := rep.laterVoters(), 0
+	rep.poll.mu.Lock()
+	defer rep.poll.mu.Unlock()
+	for _, code := range voters {
+		if _, hasAnswered := q.answers[ledger.NodeID(code)]; hasAnswered || code == string(rep.conf.Self) {
+			heard++
+		}
+	}
+	return 2*heard > len(voters)
 }
 
 // noteBlocked tells a blocked election from an ordinary outage, in which too few voters are on, and from a node that is
