@@ -126,7 +126,7 @@ func existingNode(t *testing.T, in string) {
 	const upgrade = "apt-get install -y --reinstall /in/serasi_2.0_amd64.deb"
 	m := install(t, in)
 	m.enterPractice()
-	m.Run("serasi init --code SRK --zone WIB --officer A.key.pub --key-protection disk --sheet /root/sheet -o json >made")
+	m.Run("serasi init --code SRK --zone WIB --officer A.key.pub --key-protection disk -o json >made")
 	m.makeAdmin()
 	m.leavePractice()
 	m.expectLooseKey(false)

@@ -149,6 +149,14 @@ func count(tx domain.Tx, t table.Name, owner domain.CaseID) (int, error) {
 	return len(ids), err
 }
 
+// checkStaffEdit refuses an edit of an archived case. Every write of staff ends in Save, whichever use case it began in.
+func (f *caseTx) checkStaffEdit() error {
+	if f.by == "" || f.isNoEdit {
+		return nil
+	}
+	return f.checkNotArchived(f.was)
+}
+
 // Save writes the case if anything about it changed. Version grows with the
 // case's own fields; touched says that something beside them has changed.
 func (f *caseTx) Save(touched bool) error {
@@ -156,11 +164,8 @@ func (f *caseTx) Save(touched bool) error {
 	if !changed && !touched {
 		return nil
 	}
-	// Every write of staff ends here, whichever use case it began in.
-	if f.by != "" && !f.isNoEdit {
-		if err := f.checkNotArchived(f.was); err != nil {
-			return err
-		}
+	if err := f.checkStaffEdit(); err != nil {
+		return err
 	}
 	if changed {
 		f.c.Version++

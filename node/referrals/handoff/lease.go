@@ -46,7 +46,7 @@ type savedSilence struct {
 type moment struct{ wall, monotonic time.Time }
 
 func (m moment) since(then moment) time.Duration {
-	return max(domain.Since(m.wall, then.wall), m.monotonic.Sub(then.monotonic))
+	return max(domain.Since(m.wall, then.wall), domain.Since(m.monotonic, then.monotonic))
 }
 
 func (svc *Service) moment() moment { return moment{svc.records.Now(), time.Now()} }
@@ -150,7 +150,7 @@ func (l *leaseClock) silence(now moment) time.Duration {
 	if !l.arrived.monotonic.IsZero() {
 		return now.since(l.arrived)
 	}
-	silence := l.beforeStart + now.monotonic.Sub(l.opened.monotonic)
+	silence := l.beforeStart + domain.Since(now.monotonic, l.opened.monotonic)
 	if l.pulled.IsZero() {
 		return silence
 	}
@@ -160,7 +160,7 @@ func (l *leaseClock) silence(now moment) time.Duration {
 // wasSetBackWhileOff reports whether the clock shows an earlier time than before this start, and no event has come since.
 // The node then cannot tell for how long it was off. The caller holds mu.
 func (l *leaseClock) wasSetBackWhileOff(now moment) bool {
-	return l.arrived.monotonic.IsZero() && l.latest.Sub(now.wall) > maxClockSetBack
+	return l.arrived.monotonic.IsZero() && domain.Left(now.wall, l.latest) > maxClockSetBack
 }
 
 // noteQueued remembers an anchor that this run has just queued.

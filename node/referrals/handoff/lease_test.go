@@ -85,7 +85,7 @@ func TestACaseFreezesBeforeItCanBeReassigned(t *testing.T) {
 			s.srk.setOnline(false)
 			s.srk.pause()
 			s.skew.Store(int64(-15 * oneDay))
-			time.Sleep(15 * oneDay) // virtual time, which the monotonic clock shows
+			<-time.After(15 * oneDay) // virtual time, which the monotonic clock shows
 		},
 		"its clock is set back between two starts": func(s leaseScene) {
 			s.srk.setOnline(false)

@@ -33,11 +33,7 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 	if err != nil {
 		return out, err
 	}
-	for state, n := range states {
-		if state != domain.Closed && state != domain.HandedOver {
-			out.Files += n
-		}
-	}
+	out.Files = countOpen(states)
 	handoffs, err := rt.deps.Handoffs.Status()
 	if err != nil {
 		return out, err
@@ -96,6 +92,16 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 		out.Stays, out.Silent = append(out.Stays, "majority"), after.silentOf(after.next)
 	}
 	return out, err
+}
+
+// countOpen counts the cases that are neither closed nor handed over.
+func countOpen(states map[domain.State]int) (open int) {
+	for state, n := range states {
+		if state != domain.Closed && state != domain.HandedOver {
+			open += n
+		}
+	}
+	return open
 }
 
 // keysOf lists the keys that are in force.

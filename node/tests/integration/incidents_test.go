@@ -274,7 +274,7 @@ var federated = []incident{
 		},
 	},
 	{
-		name: "a clock is 400 days off", told: []string{"clock.off", "clock.moved"}, hides: []string{"backup.old", "key.old", "ledger.lease"},
+		name: "a clock is 400 days off", told: []string{"clock.off", "clock.moved"}, hides: []string{"backup.old", "key.old"},
 		happens: func(s *scene) {
 			s.at, _ = s.other()
 			before := len(s.Of("SRK").Events())
@@ -287,6 +287,11 @@ var federated = []incident{
 				}
 			})
 			s.later(func() { s.clocks(0, s.at.Code) })
+			s.later(func() {
+				if slices.Contains(s.at.Checkup().Codes(), "ledger.lease") {
+					s.t.Error("a node that reaches the leader warns that its cases freeze")
+				}
+			})
 		},
 	},
 	{

@@ -55,6 +55,7 @@ func testReaderOfTheFolderOnlyAsks(t *testing.T) {
 	want := []string{
 		"get /api/v1/federation", "get /api/v1/health", "get /api/v1/members", "get /api/v1/membership", "get /api/v1/node/log",
 		"get /api/v1/node/plan", "get /api/v1/node/status", "get /api/v1/releases", "get /api/v1/watch", "get /api/v1/watch/events",
+		"get /metrics",
 	}
 	if !slices.Equal(opened, want) {
 		t.Errorf("it opens %q, want %q", opened, want)

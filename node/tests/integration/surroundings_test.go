@@ -113,6 +113,7 @@ func TestAProxyInFront(t *testing.T) {
 	if cookie := resp.Request.Response.Cookies()[0]; !cookie.Secure {
 		t.Error("the session may travel without TLS")
 	}
+	browser.Jar = nil // a scraper has no cookie, and a request with one is refused before its token is read
 	if resp := send(http.MethodGet, "/metrics", "127.0.0.1", nil); resp.StatusCode != http.StatusUnauthorized {
 		t.Errorf("metrics through the proxy: %d", resp.StatusCode)
 	}

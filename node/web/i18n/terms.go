@@ -59,6 +59,7 @@ var nodeInText = regexp.MustCompile(`\b((?:[Tt]his|[Tt]he|[Ii]ts|that|a|no|other
 var ledgerPhrases = strings.NewReplacer(
 	"the ledger does not allow these terms", "these terms are not allowed",
 	"catatan antarbalai tidak mengizinkan ketentuan ini", "ketentuan ini tidak diizinkan",
+	"has not reached the ledger for", "has not reached the other balai for",
 	"the ledger does not know this", "the other balai have no record of this",
 	"catatan antarbalai tidak mengenal", "balai lain tidak mengenal",
 	"the ledger of a newer version", "a newer version of SERASI",

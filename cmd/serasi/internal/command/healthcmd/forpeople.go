@@ -64,7 +64,7 @@ func (a Commands) aloneWords(c health.Checkup) string {
 			"Without the other balai, this node could work for %d more days. Then its disk would be full."), c.Alone.Days)
 	}
 	return fmt.Sprintf(a.T(
-		"Tanpa balai lain, server ini dapat bekerja %d hari lagi. Sesudah itu kasus yang pernah diserahkan atau ditawarkan "+
+		"Tanpa balai lain, server ini dapat bekerja %d hari lagi. Sesudah itu kasus yang pernah diserahkan atau diajukan "+
 			"hanya dapat diberi catatan susulan. Membaca, penerimaan, obat, dan semua kasus lain tetap berjalan.",
 		"Without the other balai, this node could work for %d more days. Then cases that were ever transferred or offered "+
 			"take only addenda, and no edits. Reading, intake, medicines and all other cases go on."),
