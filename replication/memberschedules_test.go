@@ -26,7 +26,7 @@ type memberSchedule struct {
 
 	hasOlderNodes    bool
 	answeredBy       ledger.NodeID   // the leader when the last decision was answered
-	departureLeaders []ledger.NodeID // the leaders that have appended the commands which took members out
+	departureLeaders []ledger.NodeID // the leaders that have appended the commands which took members or votes away
 
 	// onStall may explain why a majority makes no progress. If it returns true, it has removed the cause.
 	onStall func(what string) bool
@@ -313,7 +313,9 @@ func (s *memberSchedule) seat() {
 	}
 	slices.Sort(voters)
 	s.step("the officers name the voters %v", voters)
-	s.carryOut(s.actor(), ledger.Seat, ledger.FederationSubject(), &ledger.SeatBody{Voters: voters})
+	if s.carryOut(s.actor(), ledger.Seat, ledger.FederationSubject(), &ledger.SeatBody{Voters: voters}) {
+		s.departureLeaders = append(s.departureLeaders, s.answeredBy)
+	}
 }
 
 // remove takes a member out. It leaves out only what a node refuses, or warns of beforehand. A suspension is carried out
