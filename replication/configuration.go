@@ -120,7 +120,8 @@ func (l lineup) chosenVoters() (kept int, ready []raft.Server, isOneAbsent bool)
 func (l lineup) demotion(shouldLoseVote func(ledger.Member) bool) *change {
 	group := l.group()
 	for _, s := range l.conf.Servers {
-		if s.Suffrage == raft.Voter && shouldLoseVote(l.memberAt(s)) && group.CanSpare(ledger.NodeID(s.Address)) {
+		isDue := s.Suffrage == raft.Voter && shouldLoseVote(l.memberAt(s))
+		if isDue && group.CanSpare(ledger.NodeID(s.Address)) {
 			return &change{demote, s}
 		}
 	}

@@ -110,10 +110,13 @@ func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
 // carryOut proposes what officers have decided, if enough of them have.
 func (m *Member) carryOut(ctx context.Context, was motion) (membership.Decision, error) {
 	x, err := m.prepare(ctx, was.matter)
-	if err != nil && m.isOpen(was.Motion) {
-		return membership.Decision{}, err
+	if err != nil {
+		if m.isOpen(was.Motion) {
+			return membership.Decision{}, err
+		}
+		return m.decision(was, true) // another node has carried it out, so it cannot be prepared again
 	}
-	if wasOvertaken := err != nil || x.Motion != was.Motion; wasOvertaken { // another node was quicker
+	if x.Motion != was.Motion { // another node was quicker
 		return m.decision(was, true)
 	}
 	if len(x.have) < x.need {

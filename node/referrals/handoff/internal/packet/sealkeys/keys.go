@@ -100,8 +100,12 @@ func (svc *Rotator) Keys() envelope.Keyring {
 // or is not here because this node was restored from a backup.
 func (svc *Rotator) RotateIfOld(ctx context.Context) error {
 	self, ok, err := svc.cfg.Replica.Member(svc.cfg.Balai)
-	if err != nil || !ok || self.Standing != ledger.Active || !svc.IsThisIncarnation(self) {
+	if err != nil {
 		return err
+	}
+	isActive := ok && self.Standing == ledger.Active
+	if !isActive || !svc.IsThisIncarnation(self) {
+		return nil
 	}
 	here := svc.Keys()(self.SealKey()) != nil
 	if now, err := svc.cfg.Replica.Now(); err != nil || here && domain.Since(now, self.SealSince.Time()) < svc.cfg.RotateEvery {
@@ -167,8 +171,11 @@ func (svc *Rotator) newSealKey(ctx context.Context, self ledger.Member, here boo
 // sealed to them, on whatever disk a copy lies, cannot be opened from then on.
 func (svc *Rotator) DestroyOldKeys(ctx context.Context) error {
 	self, ok, err := svc.cfg.Replica.Member(svc.cfg.Balai)
-	if err != nil || !ok || !svc.IsThisIncarnation(self) {
+	if err != nil {
 		return err
+	}
+	if !ok || !svc.IsThisIncarnation(self) {
+		return nil
 	}
 	if behind, err := svc.cfg.Replica.Behind(); err != nil || behind {
 		return err // an event that was not pulled yet may need an old key
