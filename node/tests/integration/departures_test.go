@@ -177,7 +177,14 @@ func TestALeaveOrMergerIsRefusedWhileTheOthersAreNoMajority(t *testing.T) {
 		off.Start()
 		awaitVoterCount(c, goes, 3, 3)
 		off.WaitLevel()
-		departures["leaves"](c, goes, leader)
+		// A follower learns who follows the ledger from the leader's statement, which may still be from the outage.
+		c.WaitFor("the leave to be accepted", func() bool {
+			err := tryLeave(goes)
+			if err != nil && !refusedWith(err, http.StatusServiceUnavailable, advice...) {
+				t.Fatalf("the leave after the voter's return: %v", err)
+			}
+			return err == nil
+		})
 		goes.Stop()
 		awaitCommit(c, off)
 		c.Check()
