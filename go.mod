@@ -16,6 +16,7 @@ require (
 	github.com/danielgtaylor/huma/v2 v2.42.0
 	github.com/evanw/esbuild v0.28.2
 	github.com/google/btree v1.1.3
+	github.com/google/go-tpm v0.9.8
 	github.com/google/uuid v1.6.0
 	github.com/hashicorp/go-hclog v1.6.3
 	github.com/hashicorp/go-metrics v0.7.0

@@ -258,7 +258,7 @@ var aside = map[string]string{
 	"takes a circular: see the script circular": "circular~file circular~publish circular~sign circular~withdraw",
 
 	"works on the credentials of systemd, as root": `root-key~show root-key~protect root-key~enter
-		root-key~ask-at-console root-key~upgrade`,
+		root-key~ask-at-console root-key~unseal root-key~upgrade`,
 
 	"see the script ask-once": "backup~start new-admin",
 

@@ -35,6 +35,12 @@ contents:
   - src: ./deploy/systemd/serasi-passphrase.service
     dst: /usr/lib/systemd/system/serasi-passphrase.service
     file_info: {mode: 0644}
+  - src: ./deploy/systemd/serasi-chip@.service
+    dst: /usr/lib/systemd/system/serasi-chip@.service
+    file_info: {mode: 0644}
+  - src: ./deploy/systemd/chip.conf
+    dst: /usr/lib/systemd/system/serasi.service.d/chip.conf
+    file_info: {mode: 0644}
   - src: ./deploy/systemd/run-serasi.mount
     dst: /usr/lib/systemd/system/run-serasi.mount
     file_info: {mode: 0644}

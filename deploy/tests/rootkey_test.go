@@ -26,6 +26,7 @@ func TestADiskAloneNeverOpens(t *testing.T) {
 	in := twoPackages(t)
 	t.Run("without a chip", func(t *testing.T) { passphraseByDefault(t, in) })
 	t.Run("with a chip", func(t *testing.T) { chipByDefault(t, in) })
+	t.Run("a chip that power cuts have locked", func(t *testing.T) { lockedChip(t, in) })
 	t.Run("an existing node", func(t *testing.T) { existingNode(t, in) })
 }
 
@@ -102,23 +103,62 @@ func passphraseByDefault(t *testing.T, in string) {
 
 func chipByDefault(t *testing.T, in string) {
 	m := install(t, in)
-	removeChip := m.addChip(in)
+	chip := m.addChip(in)
 	if screen := m.foundWithDefaults(); !strings.Contains(screen, "[chip]") || !strings.Contains(screen, "passphrase: asked once") {
 		t.Errorf("setup does not take the chip, or offers no passphrase:\n%s", screen)
 	}
 	m.startBackups()
+	m.says("stat --file-system --format %T --dereference /etc/credstore.encrypted/serasi-root", "ramfs")
 	disk := m.CutPower()
 
-	m, _ = bootDisk(t, disk, in)
-	m.up()
-	m.Destroy()
+	for range cutsThatLock {
+		chip.cutPower()
+		m, _ = bootDisk(t, disk, in)
+		m.up()
+		m.Destroy()
+	}
 
-	removeChip()
+	chip.remove()
 	m, _ = bootDisk(t, disk, in)
 	m.fails(printRootKey, "")
 	m.fails("serasi doctor", "can no longer decrypt")
 	m.restoreWithSheet()
 	m.says("serasi root-key show -o json", `"protection": "passphrase"`)
+}
+
+// lockedChip has its key as release 1.1 left it: systemd has bound it to the chip, which then counts power cuts.
+func lockedChip(t *testing.T, in string) {
+	const asRelease11 = "cd /etc/credstore.encrypted && " + printRootKey +
+		" | systemd-creds encrypt --name=serasi-root --with-key=host+tpm2 --tpm2-pcrs=23 - former" +
+		" && mv former serasi-root && rm serasi-root.sealed /run/serasi/serasi-root"
+	m := install(t, in)
+	chip := m.addChip(in)
+	m.foundWithDefaults()
+	rootKey := m.Run(printRootKey)
+
+	t.Log("the upgrade seals it anew")
+	m.Run(asRelease11)
+	m.says("serasi root-key show -o json", `"countsPowerCuts": true`)
+	m.Run("systemctl stop serasi; apt-get install -y /in/serasi_2.0_amd64.deb")
+	m.says("serasi root-key show -o json", `"countsPowerCuts": false`)
+
+	t.Log("a lockout is named, and the node starts once it is over")
+	m.Run(asRelease11)
+	for range cutsThatLock {
+		m.Run(printRootKey)
+		chip.cutPower()
+	}
+	m, _ = bootDisk(t, m.CutPower(), in)
+	m.fails("serasi doctor", "the TPM chip is locked")
+	m.fails("serasi doctor", "within 17 minutes")
+	tool(t, ".", "tpm2_dictionarylockout", "--clear-lockout", "--tcti=swtpm:path="+filepath.Join(chip.dir, hosts.ChipSocket))
+	m.up()
+	m.Run("systemctl restart serasi") // the lockout may have ended between the chip's unit and the node's
+	m.up()
+	m.says("serasi root-key show -o json", `"countsPowerCuts": false`)
+	if m.Run(printRootKey) != rootKey {
+		t.Error("sealing the key anew has replaced it")
+	}
 }
 
 // existingNode has its key as release 1.0 left it without the TPM libraries: under the host key, and with no note.
@@ -133,7 +173,7 @@ func existingNode(t *testing.T, in string) {
 	rootKey := m.Run(printRootKey)
 	m.Run("rm /etc/serasi/key-protection")
 
-	m.addChip(in)
+	chip := m.addChip(in)
 	m.Run(upgrade)
 	m.up()
 	m.expectLooseKey(true)
@@ -152,7 +192,9 @@ func existingNode(t *testing.T, in string) {
 	if m.up() != running || m.Run(printRootKey) != rootKey {
 		t.Error("the change has stopped the node, or replaced its key")
 	}
-	m, console := bootDisk(t, m.CutPower(), in)
+	disk := m.CutPower()
+	chip.cutPower()
+	m, console := bootDisk(t, disk, in)
 	console.Until(atConsole)
 	m.typeAt(console, passphrase+"\n")
 	m.up()
@@ -187,16 +229,34 @@ func bootDisk(t *testing.T, disk, in string) (*machine, *hosts.Terminal) {
 	return &machine{debian, t}, console
 }
 
+// cutsThatLock is how many wrong guesses swtpm allows.
+const cutsThatLock = 3
+
+// A softwareChip outlives the machines that use it, so a test takes its power separately.
+type softwareChip struct {
+	t      *testing.T
+	dir    string
+	remove func()
+}
+
+func (c *softwareChip) start() { c.remove = hosts.StartChip(c.t, c.dir, "1") }
+
+func (c *softwareChip) cutPower() {
+	c.remove()
+	c.start()
+}
+
 // addChip makes systemd, its services and root's commands use a new software TPM, also after a boot.
-func (m *machine) addChip(in string) (remove func()) {
+func (m *machine) addChip(in string) *softwareChip {
 	dir, err := os.MkdirTemp(in, "")
 	must(m.t, err)
-	remove = hosts.StartChip(m.t, dir, "1")
+	chip := &softwareChip{t: m.t, dir: dir}
+	chip.start()
 	device := "SYSTEMD_TPM2_DEVICE=swtpm:path=/in/" + filepath.Base(dir) + "/" + hosts.ChipSocket
 	m.Run("echo " + device + " >>/etc/environment")
 	m.Run("printf 'ManagerEnvironment=%s\\nDefaultEnvironment=%s\\n' " + device + " " + device + " >>/etc/systemd/system.conf")
 	m.Run("systemctl daemon-reexec")
-	return remove
+	return chip
 }
 
 // talk runs a line at a terminal, where a person answers the questions that begin with the first words of a pair.

@@ -57,6 +57,7 @@ var fences = map[string][]string{
 	"github.com/miekg/dns":                {"node/server/httpserver", "node/tests/nodetest/zone"},
 	"github.com/cloudflare/circl":         {"node/cases/familytracing/oprf"},
 	"crypto/hpke":                         {"node/referrals/handoff", "node/referrals/handoff/internal/packet/envelope", "node/referrals/handoff/internal/packet/sealkeys"},
+	"github.com/google/go-tpm":            {cliDir + "host/rootkey"},
 	"github.com/google/uuid":              {"node/api/hsds"},
 	"github.com/standard-webhooks":        {"node/api/webhook"},
 	"github.com/spf13/cobra":              {"cmd/..."},

@@ -18,7 +18,8 @@ import (
 const ChipSocket = "tpm"
 
 // StartChip starts a software TPM whose state is in dir, and measures a Secure Boot state, given as one hex digit.
-func StartChip(t testing.TB, dir, secureBoot string) (stop func()) {
+// cutPower ends it without a shutdown. swtpm counts that as a wrong guess as a real chip does, and locks at the third.
+func StartChip(t testing.TB, dir, secureBoot string) (cutPower func()) {
 	t.Helper()
 	for _, program := range []string{"swtpm", "tpm2_pcrextend"} {
 		if _, err := exec.LookPath(program); err != nil {
@@ -32,17 +33,16 @@ func StartChip(t testing.TB, dir, secureBoot string) (stop func()) {
 	listener, err := net.Listen("unix", managed)
 	must(t, err)
 	must(t, tpm.Start())
-	stop = sync.OnceFunc(func() {
-		askTPM(raw, []byte{0x80, 0x01, 0, 0, 0, 12, 0, 0, 0x01, 0x45, 0, 0}) // Shutdown, because three power cuts lock swtpm
+	cutPower = sync.OnceFunc(func() {
 		_ = listener.Close()
 		_ = tpm.Process.Kill()
 		_ = tpm.Wait()
 	})
-	t.Cleanup(stop)
+	t.Cleanup(cutPower)
 	go manageHandles(listener, raw)
 	measure := "7:sha256=" + strings.Repeat(secureBoot, 64)
 	wait.For(t, "the TPM", func() bool { return exec.Command("tpm2_pcrextend", "--tcti=swtpm:path="+managed, measure).Run() == nil })
-	return stop
+	return cutPower
 }
 
 // manageHandles passes commands on to the TPM. systemd leaves it to the kernel to free the TPM's three sessions, and no

@@ -3,6 +3,7 @@ package rootkeycmd
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/rootkey"
 	"serasi/cmd/serasi/internal/host/systemd"
@@ -43,17 +45,21 @@ func (a Commands) RootKeyCommand() *cobra.Command {
 		cmd.Flags().String("passphrase-file", "",
 			a.T("berkas sandi kunci induk; - untuk stdin", "file of the root key's passphrase; - for stdin"))
 	}
-	// The package calls these two, from its unit and after each installation.
+	// The package calls these three, from its units and after each installation.
 	askAtConsole := &cobra.Command{
 		Use: "ask-at-console", Args: cobra.NoArgs, Hidden: true,
 		RunE: func(cmd *cobra.Command, _ []string) error { return systemd.AskAtConsole(cmd.Context(), a.App) },
 	}
+	unseal := &cobra.Command{
+		Use: "unseal NAME", Args: cobra.ExactArgs(1), Hidden: true,
+		RunE: func(_ *cobra.Command, args []string) error { return systemd.UnsealAtStart(a.App, args[0]) },
+	}
 	upgrade := &cobra.Command{
 		Use: "upgrade", Args: cobra.NoArgs, Hidden: true,
-		RunE: func(*cobra.Command, []string) error { return rootkey.OfPackage().Upgrade(datadir.HasEscrow(a.Dir)) },
+		RunE: func(*cobra.Command, []string) error { return systemd.UpgradeKey(a.App, datadir.HasEscrow(a.Dir)) },
 	}
 	return a.Group("root-key", a.T("Kunci yang membuka data di disk server", "The key that opens the data on the server's disk"),
-		show, protect, enter, askAtConsole, upgrade)
+		show, protect, enter, askAtConsole, unseal, upgrade)
 }
 
 func (a Commands) withStore(do func(store rootkey.Store, args []string) error) func(*cobra.Command, []string) error {
@@ -90,15 +96,28 @@ func (a Commands) show(store rootkey.Store, _ []string) error {
 	state := struct {
 		Protection       rootkey.Protection `json:"protection"`
 		AwaitsPassphrase bool               `json:"awaitsPassphrase"`
-	}{store.Protection(), store.AwaitsPassphrase()}
+		CountsPowerCuts  bool               `json:"countsPowerCuts"`
+	}{store.Protection(), store.AwaitsPassphrase(), store.CountsPowerCuts()}
 	if err := a.Facts(state, a.T("Pelindung", "Protection"), string(state.Protection)); err != nil {
 		return err
 	}
 	a.Tell("%s", strings.Join(systemd.Costs(a.App, state.Protection), "\n"))
+	if state.CountsPowerCuts {
+		a.Tell("%s", a.Paint(terminal.Amber, a.powerCutWarning(store)))
+	}
 	if state.AwaitsPassphrase {
 		a.SuggestNext("root-key", "enter")
 	}
 	return nil
+}
+
+func (a Commands) powerCutWarning(store rootkey.Store) string {
+	warning := a.T("Beberapa kali listrik padam berturut-turut dapat mengunci chip. ", "A few power cuts in a row can lock the chip. ")
+	if store.UnsealsAtBoot {
+		return warning + a.T("Untuk mencegahnya: ", "To prevent that: ") + a.CommandLine("root-key", "protect", string(store.Protection()))
+	}
+	return warning + fmt.Sprintf(a.T("Untuk mencegahnya, unit server harus menunggu serasi-chip@%s.service. Lihat panduan: Tanpa paket Debian.",
+		"To prevent that, make the node's unit wait for serasi-chip@%s.service. See the guide: Without the Debian package."), store.Name)
 }
 
 func (a Commands) protect(store rootkey.Store, args []string) error {

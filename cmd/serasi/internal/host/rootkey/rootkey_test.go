@@ -51,6 +51,7 @@ func newMachine(t *testing.T) *machine {
 	isRAMFS, vault.LockMemory = func(string) bool { return true }, 64
 	m := &machine{t: t, dir: dir}
 	m.Store = Store{Name: PackageName, Dir: filepath.Join(dir, "etc"), Memory: filepath.Join(dir, "run"), Note: filepath.Join(dir, "note")}
+	m.AsksPassphrase, m.UnsealsAtBoot = true, true
 	m.reboot()
 	return m
 }
@@ -129,7 +130,7 @@ func TestUnlockedKeyIsNeverWrittenToADisk(t *testing.T) {
 
 func TestKeyNeedsItsChip(t *testing.T) {
 	m := newMachine(t)
-	if err := m.Set(key, byChip); err == nil || HasChip() || !m.IsMissing() {
+	if err := m.Set(key, byChip); err == nil || m.HasChip() || !m.IsMissing() {
 		t.Fatalf("a machine without a chip fell back to its disk: %v", err)
 	}
 	for _, choice := range []Choice{byChip, byPassphrase} {
@@ -150,13 +151,16 @@ func TestKeyNeedsItsChip(t *testing.T) {
 func TestCrashDuringAChangeLeavesTheKeyReachable(t *testing.T) {
 	m := newMachine(t)
 	m.startChip("1")
-	sealAs := func(c Choice) sealed {
-		out, err := m.seal(key, c)
+	sealAs := func(c Choice) storedKey {
+		out, err := m.protect(key, c)
 		must(t, err)
 		return out
 	}
 	chip, disk, passphrase, another := sealAs(byChip), sealAs(onDisk), sealAs(byPassphrase), sealAs(byAnother)
-	for _, change := range [][2]sealed{{disk, chip}, {chip, disk}, {disk, passphrase}, {passphrase, disk}, {passphrase, another}} {
+	changes := [][2]storedKey{
+		{disk, chip}, {chip, disk}, {disk, passphrase}, {passphrase, disk}, {passphrase, another}, {passphrase, chip}, {chip, passphrase},
+	}
+	for _, change := range changes {
 		from, to := change[0], change[1]
 		for done := range len(m.steps(to)) + 1 {
 			when := fmt.Sprintf("from %s to %s, after %d steps", from.protection, to.protection, done)
@@ -238,33 +242,40 @@ func TestUpgradeBindsToTheChipOnlyWithARecoverySheet(t *testing.T) {
 	}
 }
 
+var toSecureBoot = binding{"--with-key=host+tpm2", "--tpm2-pcrs=7"}
+
+func (m *machine) updateSecureBoot(state string) {
+	m.removeChip()
+	m.reboot()
+	m.startChip(state)
+}
+
 func TestSecureBootUpdate(t *testing.T) {
-	toSecureBoot := binding{"--with-key=host+tpm2", "--tpm2-pcrs=7"}
 	m := newMachine(t)
-	update := func(state string) {
-		m.removeChip()
-		m.startChip(state)
-	}
 	m.startChip("1")
 	must(t, m.Set(key, byChip))
-	update("2")
+	m.updateSecureBoot("2")
 	if !m.hasKey() {
 		t.Error("the update has locked a new key")
 	}
 
 	m.storeAsEarlierRelease(toSecureBoot)
 	must(t, m.Upgrade(false))
-	update("3")
+	m.updateSecureBoot("3")
 	if !m.hasKey() {
 		t.Error("the update has locked an upgraded key")
 	}
+}
 
+func TestUpgradeKeepsAKeyThatDoesNotOpen(t *testing.T) {
+	m := newMachine(t)
+	m.startChip("3")
 	m.storeAsEarlierRelease(toSecureBoot)
-	update("4")
+	m.updateSecureBoot("4")
 	if err := m.Upgrade(true); err == nil {
 		t.Error("an upgrade did not report a key that does not open")
 	}
-	update("3")
+	m.updateSecureBoot("3")
 	if !m.hasKey() {
 		t.Error("an upgrade has changed a key that did not open")
 	}
@@ -273,8 +284,8 @@ func TestSecureBootUpdate(t *testing.T) {
 func FuzzHeader(f *testing.F) {
 	f.Add([]byte("k6iUCUh0RJCQyvL8k8q1Uw==\n"))
 	f.Fuzz(func(t *testing.T, credential []byte) {
-		if needsSecureBootState(credential) && !needsChip(credential) {
-			t.Error("a credential needs the state of a chip, but no chip")
+		if (Store{UnsealsAtBoot: true}).needsResealing(credential) && !needsChip(credential) {
+			t.Error("a credential that needs no chip would be bound to one")
 		}
 	})
 }

@@ -29,8 +29,23 @@ func renameOver(from, to string) error {
 	return unlinkAndOverwrite(to, func() error { return files.Rename(from, to) })
 }
 
+// shred flushes the folder before the file is overwritten. Otherwise a power cut could bring back the name of a
+// sealed key that holds only zeros, and that name would count for more than the key under the new passphrase.
 func shred(path string) error {
-	return unlinkAndOverwrite(path, func() error { return os.RemoveAll(path) })
+	return unlinkAndOverwrite(path, func() error {
+		if !exists(path) {
+			return nil
+		}
+		if err := os.RemoveAll(path); err != nil {
+			return err
+		}
+		dir, err := os.Open(filepath.Dir(path))
+		if err != nil {
+			return err
+		}
+		err = dir.Sync()
+		return errors.Join(err, dir.Close())
+	})
 }
 
 // unlinkAndOverwrite zeroes a file after unlink has taken its name, so that the disk's free blocks do not keep a former

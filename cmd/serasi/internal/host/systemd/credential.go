@@ -29,7 +29,11 @@ func ensureKey(a *cli.App, store rootkey.Store) error {
 	if err := EnterPassphrase(a); err != nil {
 		return err
 	}
-	if store.Protection() == rootkey.Passphrase && !store.Opens() {
+	if lockout := store.Lockout(); lockout != nil {
+		return chipIsLocked(a, lockout)
+	}
+	isOpenedByUs := store.Protection() == rootkey.Passphrase || store.AwaitsUnsealing()
+	if isOpenedByUs && !store.Opens() {
 		return keyDoesNotOpen(a)
 	}
 	return nil // systemd reports any other fault of the credential
@@ -77,7 +81,7 @@ func Protect(a *cli.App, store rootkey.Store, key []byte, named rootkey.Protecti
 func ReplaceKey(a *cli.App, store rootkey.Store) error {
 	former := store.Protection()
 	switch {
-	case former == rootkey.Chip && !rootkey.HasChip():
+	case former == rootkey.Chip && !store.HasChip():
 		former = ""
 	case former == rootkey.Unchosen && (a.Interactive() || !store.Opens()): // a script on an existing node goes on working
 		former = ""
@@ -103,6 +107,9 @@ func storeFailure(a *cli.App, err error) error {
 	if err == nil {
 		return nil
 	}
+	if lockout, isLocked := errors.AsType[*rootkey.LockoutError](err); isLocked {
+		return chipIsLocked(a, lockout)
+	}
 	return &exit.Error{
 		Code:    exit.Failed,
 		Message: a.T("systemd tidak dapat menyimpan kunci induk: ", "systemd cannot keep the root key: ") + err.Error(),
@@ -111,7 +118,7 @@ func storeFailure(a *cli.App, err error) error {
 	}
 }
 
-// CheckKey says what to do if the root key is missing, waits for its passphrase, or no longer decrypts.
+// CheckKey says what to do if the root key is missing, waits for its passphrase or a locked chip, or no longer decrypts.
 func CheckKey(a *cli.App, store rootkey.Store) error {
 	switch {
 	case store.IsMissing():
@@ -120,6 +127,9 @@ func CheckKey(a *cli.App, store rootkey.Store) error {
 		return awaitsPassphrase(a)
 	case os.Geteuid() != 0 || store.Opens():
 		return nil
+	}
+	if lockout := store.Lockout(); lockout != nil {
+		return chipIsLocked(a, lockout)
 	}
 	return keyDoesNotOpen(a)
 }

@@ -31,7 +31,7 @@ func isWaiting(store rootkey.Store) bool {
 	if os.Geteuid() == 0 {
 		return store.AwaitsPassphrase()
 	}
-	return store.Memory != "" && isAsking()
+	return store.AsksPassphrase && isAsking()
 }
 
 // IsAskingAtConsole reports whether the package's node waits at the question for its passphrase. It needs no root.
@@ -93,7 +93,9 @@ func EnterPassphrase(a *cli.App) error {
 }
 
 // OfferPassphrase is EnterPassphrase for a command that goes on with the recovery sheet if the passphrase is forgotten.
+// It names a locked chip, because waiting would spare the admin the sheet.
 func OfferPassphrase(a *cli.App) error {
+	tellLockout(a)
 	if err := EnterPassphrase(a); !errors.Is(err, errForgotten) {
 		return err
 	}
@@ -103,7 +105,7 @@ func OfferPassphrase(a *cli.App) error {
 // endQuestion takes the question off the console once the key is there. The node's start, which has waited for it, then
 // goes on. endQuestion waits for that start, so that the caller does not take the node for stopped and open its folder.
 func endQuestion(a *cli.App, store rootkey.Store) error {
-	if store.Memory == "" || !isAsking() {
+	if !store.AsksPassphrase || !isAsking() {
 		return nil
 	}
 	if err := control(a, passphraseUnit, "stop"); err != nil {
@@ -141,12 +143,16 @@ func AskAtConsole(ctx context.Context, a *cli.App) error {
 			return nil
 		}
 		err = rootkey.OfPackage().Unlock(passphrase)
+		lockout, isLocked := errors.AsType[*rootkey.LockoutError](err)
 		switch {
 		case err == nil:
 			a.Tell("%s", "Sandi benar, server dinyalakan. / The passphrase is right, and the node starts.")
 			return nil
 		case errors.Is(err, rootkey.ErrPassphrase):
 			question = "SERASI: sandi salah, coba lagi / wrong passphrase, try again:"
+		case isLocked && lockout.Wait > 0:
+			question = fmt.Sprintf("SERASI: chip TPM terkunci; biarkan server menyala, coba lagi dalam %[1]d menit / "+
+				"the TPM chip is locked; leave the server on, and try again in %[1]d minutes:", minutes(lockout.Wait))
 		default:
 			a.Tell("%s", err)
 			question = "SERASI: hubungi admin IT / the key does not open, call the IT admin:"

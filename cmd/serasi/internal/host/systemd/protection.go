@@ -77,6 +77,9 @@ func choose(a *cli.App, store rootkey.Store, named, keep rootkey.Protection) (ch
 	if err != nil {
 		return choice, err
 	}
+	if choice.Protection == rootkey.Chip && store.UnsealsAtBoot {
+		return choice, mountMemory(a)
+	}
 	if choice.Protection != rootkey.Passphrase {
 		return choice, nil
 	}
@@ -88,10 +91,10 @@ func choose(a *cli.App, store rootkey.Store, named, keep rootkey.Protection) (ch
 
 // offeredFor lists what this machine can give a key, the default first.
 func offeredFor(store rootkey.Store) (offered []rootkey.Protection) {
-	if rootkey.HasChip() {
+	if store.HasChip() {
 		offered = append(offered, rootkey.Chip)
 	}
-	if store.Memory != "" {
+	if store.AsksPassphrase {
 		offered = append(offered, rootkey.Passphrase)
 	}
 	return append(offered, rootkey.Disk)
@@ -103,6 +106,9 @@ func checkOffered(a *cli.App, offered []rootkey.Protection, p rootkey.Protection
 	case slices.Contains(offered, p):
 		return nil
 	case p == rootkey.Chip:
+		if lockout := rootkey.ChipLockout(); lockout != nil {
+			return chipIsLocked(a, lockout)
+		}
 		words = a.T("chip TPM 2.0 tidak ditemukan; mungkin dimatikan di BIOS", "no TPM 2.0 chip was found; it may be switched off in the BIOS")
 	case p == rootkey.Passphrase:
 		words = a.T("tanpa paket Debian, pakai --key passphrase", "without the Debian package, use --key passphrase")

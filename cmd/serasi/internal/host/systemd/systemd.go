@@ -65,6 +65,9 @@ func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 }
 
 func runWithKey(a *cli.App, cmd *cobra.Command, name string, fresh bool) error {
+	if err := unseal(a, KeyStore(a, name)); err != nil {
+		return err
+	}
 	if !buildinfo.IsPackageDir(a.Dir) {
 		return runAsUnit(a, name)
 	}
