@@ -155,7 +155,13 @@ func (n *Node) Run(ctx context.Context) error {
 	case err := <-n.fatal:
 		// The error stays in the data folder for the IT admin, until the next start succeeds.
 		datadir.NoteFailure(n.folder.Config, err)
-		return withRemedy(err)
+		err = withRemedy(err)
+		if errors.Is(err, member.ErrAgain) {
+			stop()
+			workers.Wait()
+			n.prepareReopening(ctx)
+		}
+		return err
 	}
 }
 
@@ -215,8 +221,8 @@ func (n *Node) runUntilReplaced(nodeCtx context.Context, started <-chan struct{}
 	workers.Go(func() {
 		// Other balai keep backups of this node. It sends them nothing until it has asked them whether its own disk was
 		// reverted to an older state.
-		<-started
 		<-n.startWait.over
+		n.peerBackups.IndexesLoaded = started
 		n.peerBackups.Run(ctx)
 	})
 	workers.Go(func() { n.releases.Run(ctx) })
@@ -246,6 +252,14 @@ func (n *Node) shutDown(ctx context.Context) {
 	if !n.member.IsReplaced() {
 		n.peerBackups.Flush(ctx)
 	}
+}
+
+// prepareReopening saves the last changes for the balai that keep this node's backups. It calls none of them, because
+// staff wait for the node to open again.
+func (n *Node) prepareReopening(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownLimit)
+	defer cancel()
+	n.peerBackups.CutLastBatch(ctx)
 }
 
 // Close closes the ports first and the data folder last. It goes on after an error, and returns all errors.

@@ -125,7 +125,12 @@ func (c *cutter) commitBase(ctx context.Context, d draft, next chain, after posi
 	if base.Body, err = c.shelf.put(encoded); err != nil {
 		return err
 	}
-	if err := os.WriteFile(filepath.Join(c.shelf.dir, partsFile), appendNames(nil, d.digests), 0o600); err != nil {
+	if err := writeSynced(filepath.Join(c.shelf.dir, partsFile), os.O_TRUNC, appendNames(nil, d.digests)); err != nil {
+		return err
+	}
+	// Without its list and its key, the chain could not go on after a power cut. The parts are too many to sync one by
+	// one, and a lane checks each before it sends it.
+	if err := errors.Join(syncPath(c.shelf.path(base.Body)), syncPath(c.shelf.path(next.Key)), c.shelf.syncPieces()); err != nil {
 		return err
 	}
 	base = base.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())

@@ -86,6 +86,8 @@ type cutter struct {
 
 	canInherit bool     // the store continues the generation on the shelf, but that has a former key
 	renewal    *renewal // nil unless a base is being sealed beside the batches
+
+	uncommitted *link // may be in the shelf's file, although the store's row does not count it
 }
 
 func openCutter(f *datadir.Folder) (c *cutter, err error) {
@@ -96,6 +98,7 @@ func openCutter(f *datadir.Folder) (c *cutter, err error) {
 	if err := f.Setting(chainRow, &c.chain); err != nil {
 		return nil, err
 	}
+	c.findUncommitted()
 	g, l, ok := c.generation()
 	continues := ok && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String()
 	sameSigner := g.base.signer().Equal(f.ID.PublicKey())             // backup peers take nothing under a former key
@@ -130,6 +133,7 @@ func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, 
 	c.canInherit = false
 	if inherits {
 		if err := c.inherit(ctx); err != nil {
+			c.canInherit = isStoreUnavailable(err)
 			return err
 		}
 	}
@@ -196,21 +200,54 @@ func (c *cutter) seal(in chain, text []byte) (name, error) {
 	return c.shelf.put(sealed)
 }
 
-// commit makes a link count. If only the shelf gets it, the chain breaks, and nobody has seen that link.
+// commit makes a link count, by writing it to the shelf and then to the store's row. If that fails, the chain goes on
+// without the link, which no backup peer has seen.
 func (c *cutter) commit(ctx context.Context, l link, next chain) error {
+	if err := c.removeUncommitted(); err != nil {
+		return err
+	}
 	if !slices.ContainsFunc(next.Signers, func(key ed25519.PublicKey) bool { return key.Equal(l.signer()) }) {
 		next.Signers = append(slices.Clone(next.Signers), l.signer())
 	}
+	committed := len(c.shelf.records)
 	err := c.shelf.add(record{since: l.made(), link: l})
 	if err == nil {
 		err = c.folder.SaveSetting(context.WithoutCancel(ctx), chainRow, next)
 	}
 	if err != nil {
-		c.named = nil
+		c.shelf.records, c.uncommitted = c.shelf.records[:committed], &l
 		return err
 	}
 	c.chain, c.cutAt = next, time.Now()
 	return nil
+}
+
+// findUncommitted takes back a batch that the last run wrote to the shelf and not to the store's row, because of a
+// power cut or a disk that hung. The store still knows those changes, so the next batch has them.
+func (c *cutter) findUncommitted() {
+	last := len(c.shelf.records) - 1
+	if last < 0 || c.chain.Raft != c.folder.ID.Raft.String() {
+		return
+	}
+	if l := c.shelf.records[last].link; l.follows(c.chain.position) {
+		c.shelf.records, c.uncommitted = c.shelf.records[:last], &l
+	}
+}
+
+// removeUncommitted removes that link from the shelf's file, so that another can take its number.
+func (c *cutter) removeUncommitted() error {
+	l := c.uncommitted
+	if l == nil {
+		return nil
+	}
+	if err := c.shelf.rewriteLinks(c.shelf.records); err != nil {
+		return err
+	}
+	c.uncommitted = nil
+	if l.Base { // commitBase has removed its pieces
+		return nil
+	}
+	return c.shelf.remove([]name{l.Body})
 }
 
 func blobNames(blobs []string) []name {
@@ -224,6 +261,9 @@ func blobNames(blobs []string) []name {
 // tidy leaves the newest generation on the shelf, and for a day the batches before it, which a backup peer may still lack.
 func (c *cutter) tidy() error {
 	c.tidiedAt = time.Now()
+	if err := c.removeUncommitted(); err != nil { // it would look like damage
+		return err
+	}
 	if damaged, err := c.shelf.repairLinks(c.folder.Clock()); err != nil {
 		return err
 	} else if damaged {

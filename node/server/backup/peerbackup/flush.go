@@ -33,6 +33,10 @@ func (s *Service) Flush(ctx context.Context) {
 	}
 }
 
+// CutLastBatch puts the last changes into a batch for the next run, and sends nothing. Call it after Run has returned,
+// if the node is about to open again. The store would forget an erasure, and the next run would then need a new base.
+func (s *Service) CutLastBatch(ctx context.Context) { s.offerLastBatch(ctx) }
+
 // offerLastBatch reports whether the offer now has all changes.
 func (s *Service) offerLastBatch(ctx context.Context) bool {
 	c, last := s.cutter, s.offer.Load()

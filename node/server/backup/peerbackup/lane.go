@@ -37,6 +37,7 @@ type lane struct {
 	revocations laneRevocations
 	done        bool // it is a former backup peer, and was released
 
+	chain        uint64 // of the offer with which this round began
 	checkDue     bool
 	rung         bool      // the bell rang during this round, so another must follow
 	failingSince time.Time // zero while the backup peer answers
@@ -74,6 +75,10 @@ func (l *lane) run(ctx context.Context) {
 	var requested chan<- error
 	for {
 		err := l.round(ctx)
+		if errors.Is(err, errNewChain) {
+			l.known = false
+			continue
+		}
 		l.report(ctx, err)
 		if requested != nil {
 			requested <- err
@@ -94,8 +99,15 @@ func (l *lane) run(ctx context.Context) {
 	}
 }
 
-// retriesATick is how often a lane tries again in the first interval of a failure: every 2 s.
-const retriesATick = 30
+// errNewChain ends a round early. The backup peer can take no new work before the base of the new chain, so that base
+// must not wait for the documents or the storage check of the former one.
+var errNewChain = errors.New("keeping: a new chain has begun")
+
+// How often a lane tries again after a failure.
+const (
+	retriesATick     = 30 // in the first interval: every 2 s
+	lateRetriesATick = 4  // after that: every 15 s
+)
 
 // nextRetry returns nil if only the next batch starts a round. Many failures last only moments, as when the backup peer's
 // ledger does not list a restored node yet, and the last saved work must not wait a minute for that.
@@ -106,7 +118,7 @@ func (l *lane) nextRetry() <-chan time.Time {
 	}
 	l.failingSince = cmp.Or(l.failingSince, time.Now())
 	if time.Since(l.failingSince) >= l.service.every {
-		return nil
+		return time.After(l.service.every / lateRetriesATick)
 	}
 	return time.After(l.service.every / retriesATick)
 }
@@ -172,6 +184,9 @@ func (l *lane) ask(ctx context.Context, r request, data []byte) (answer, error) 
 func (l *lane) round(ctx context.Context) error {
 	o, former := l.service.offer.Load(), l.state().former
 	l.revocations.full, l.done = false, l.done && former
+	if o != nil {
+		l.chain = o.Chain
+	}
 	switch {
 	case l.done, o == nil && l.revocations.known && l.state().compared:
 		return nil
@@ -300,7 +315,7 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 	return l.service.noteProven(ctx, l.peer, time.Time{}) // what it proved is gone
 }
 
-// sendBatches sends those of the newest offer, if that is still of the same chain, and some revocations.
+// sendBatches sends those of the newest offer, and some revocations. The error is errNewChain if the round is out of date.
 func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 	for o := l.service.offer.Load(); o != nil && l.top.Chain == o.Chain; o = l.service.offer.Load() {
 		sent, err := l.sendNextBatches(ctx, o)
@@ -314,7 +329,17 @@ func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 			l.noteSent(o, batch)
 		}
 	}
+	if l.isRoundOutdated() {
+		return errNewChain
+	}
 	return l.sendSomeRevocations(ctx)
+}
+
+// isRoundOutdated reports whether a new chain has begun. A round still finishes a base that the backup peer has only
+// in part, because the peer would otherwise get no whole copy while one new chain follows another.
+func (l *lane) isRoundOutdated() bool {
+	o := l.service.offer.Load()
+	return o != nil && o.Chain != l.chain && l.state().whole.Chain == l.chain
 }
 
 func (l *lane) noteSent(o *offer, batch link) {

@@ -2,6 +2,7 @@ package peerbackup
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 	"time"
 
@@ -87,12 +88,46 @@ func (s *Service) runSchedule(ctx context.Context) {
 		}
 		drain(s.schedule.written) // this batch has those writes
 		drain(s.schedule.handoff)
-		// A failed attempt may read the whole store, so it is repeated only at the fixed interval.
+		// A failed attempt may read the whole store, so only cutRetry repeats it.
 		if !s.schedule.paused.Load() && !s.failing.Load() {
 			loop.Wake(s.bell)
 		}
 	}
 }
+
+// A cutRetry rings the cutter's bell after an attempt to make a batch or a base has failed.
+type cutRetry struct {
+	tick  time.Duration
+	bell  chan<- struct{}
+	delay time.Duration // after the last failure; zero after a success
+	timer *time.Timer
+}
+
+func newCutRetry(tick time.Duration, bell chan<- struct{}) *cutRetry {
+	return &cutRetry{tick: tick, bell: bell}
+}
+
+// schedule waits 2 s while the store is unavailable, because such an attempt costs nothing and the disk may answer
+// at any moment. Any other failure may have read the whole store, so the delay doubles up to the fixed interval.
+func (r *cutRetry) schedule(failure error) {
+	last := r.delay
+	r.cancel()
+	r.delay = r.tick / retriesATick
+	if !isStoreUnavailable(failure) {
+		r.delay = min(max(r.delay, 2*last), r.tick)
+	}
+	r.timer = time.AfterFunc(r.delay, func() { loop.Wake(r.bell) })
+}
+
+func (r *cutRetry) cancel() {
+	if r.timer != nil {
+		r.timer.Stop()
+	}
+	r.delay = 0
+}
+
+// isStoreUnavailable reports whether the store has refused a write, as it does while the disk hangs.
+func isStoreUnavailable(err error) bool { return errors.Is(err, domain.Unavailable) }
 
 func drain(bell <-chan struct{}) {
 	select {

@@ -3,7 +3,7 @@
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	base.go    the full copy; renewal.go seals one beside the batches; inherit.go makes one of pieces that the peers have
-//	schedule.go  when a batch is made; jobs.go has the weekly check and the new base; flush.go the last batch
+//	schedule.go  when a batch is made or repeated; jobs.go has the weekly check and the new base; flush.go the last batch
 //	lane.go    one backup peer gets them, and proves each week that it has them; fill.go sends parts and documents;
 //	           urgent.go puts handoffs first
 //	behind.go  a backup peer has work that this node lacks; hashes.go finds that out
@@ -57,6 +57,9 @@ type Federation interface {
 type Service struct {
 	// OnGiveUp, if set before Run, is called before the node gives up work that a backup peer has until the given time.
 	OnGiveUp func(ctx context.Context, until time.Time) error
+	// IndexesLoaded, if set before Run, holds back the periodic work that would slow the node's start until it is closed.
+	// Batches do not wait for it, because staff already save work meanwhile.
+	IndexesLoaded <-chan struct{}
 
 	folder     *datadir.Folder
 	federation Federation
@@ -89,9 +92,9 @@ type Service struct {
 	wardMu sync.Mutex // guards wards
 	wards  map[domain.BalaiCode]*ward
 
-	skipMu sync.Mutex // held while numbers are skipped
+	skipMu loop.Mutex // held while numbers are skipped
 
-	rowMu  sync.Mutex // held while a row is read and written again, and guards stated
+	rowMu  loop.Mutex // held while a row is read and written again, and guards stated
 	stated []byte
 }
 
@@ -121,9 +124,7 @@ func (s *Service) Run(ctx context.Context) {
 	}
 	var all sync.WaitGroup
 	defer all.Wait()
-	if l := s.revocations.Load(); l != nil {
-		all.Go(func() { s.watchRevocations(ctx, l) })
-	}
+	all.Go(func() { s.startAfterIndexes(ctx, &all) })
 	all.Go(func() {
 		for turn := range s.folder.News.Every(ctx, min(s.every, 5*time.Second), nil) {
 			wantsMore := s.look()
@@ -135,14 +136,44 @@ func (s *Service) Run(ctx context.Context) {
 			turn.AgainIf(s.saveLags(ctx))
 		}
 	})
-	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
 	all.Go(func() { s.runSchedule(ctx) })
-	s.startJobs(ctx, &all)
+	s.runCutter(ctx, &all)
+}
+
+// startAfterIndexes starts the work that reads the whole store, or all copies of other balai.
+func (s *Service) startAfterIndexes(ctx context.Context, all *sync.WaitGroup) {
+	if s.IndexesLoaded != nil {
+		select {
+		case <-s.IndexesLoaded:
+		case <-ctx.Done():
+			return
+		}
+	}
+	if l := s.revocations.Load(); l != nil {
+		all.Go(func() { s.watchRevocations(ctx, l) })
+	}
+	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
+	s.startJobs(ctx, all)
+}
+
+// runCutter makes a batch or a base whenever the bell rings or the interval ends, and soon again after a failure.
+func (s *Service) runCutter(ctx context.Context, all *sync.WaitGroup) {
 	defer func() { s.cutter.abandonRenewal() }()
+	retry := newCutRetry(s.every, s.bell)
+	defer retry.cancel()
 	for range loop.Every(ctx, s.every, s.bell) {
 		var err error
-		s.cutter, err = s.step(ctx, s.cutter, &all)
-		if s.failing.Swap(err != nil) != (err != nil) && err != nil && ctx.Err() == nil {
+		s.cutter, err = s.step(ctx, s.cutter, all)
+		wasFailing := s.failing.Swap(err != nil)
+		if err == nil {
+			retry.cancel()
+			if wasFailing { // writes during this step have started no batch
+				loop.Wake(s.bell)
+			}
+			continue
+		}
+		retry.schedule(err)
+		if !wasFailing && ctx.Err() == nil {
 			s.folder.Log.Error("no copy for the keepers could be made", "err", err)
 		}
 	}
@@ -205,6 +236,9 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 
 func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	before, rank, behind := c.chain, s.rank.Swap(0), behindOf(s.folder)
+	if rank <= c.chain.Rank { // a lane asked for it while the present chain was being begun
+		rank = 0
+	}
 	goOn := behind.GivenUp && c.chain.oldestRank() <= behind.Rank
 	if goOn { // all that ranks lower counts as past
 		c.chain.Past, c.chain.Chain, c.chain.Raft, c.named = nil, 0, s.folder.ID.Raft.String(), nil
@@ -276,6 +310,7 @@ func (s *Service) cutAndRenew(ctx context.Context, c *cutter, recovery string, r
 func (s *Service) breakChain(o *offer, rank uint64) {
 	if s.offer.Load().isOf(o) {
 		s.rank.Store(rank)
+		loop.Wake(s.schedule.written) // saved work waits for that chain, also if nobody writes again
 	}
 }
 
