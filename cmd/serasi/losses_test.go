@@ -42,6 +42,10 @@ type loss struct {
 	nights      int           // after each of which they do so again
 	headGoesOn  bool          // and allows all work, when a registration is refused
 	headGivesUp bool          // what the backup peers have
+
+	faults    []fault       // strike the balai, one after the other, shortly before it loses its disk
+	isLoaded  bool          // many people save meanwhile
+	recovered time.Duration // lies between each fault and whatever comes next
 }
 
 var lossKinds = []struct {
@@ -83,6 +87,10 @@ func drawLoss(seed int) (loss, func(*disaster)) {
 	}
 	if seed%30 >= 20 {
 		l.nights = 2
+	}
+	isInSample := seed < len(lossKinds) // the required checks run these, and faults would make them slower
+	if l.kind == "new disk" && !isInSample {
+		l.drawFaults(dice)
 	}
 	return l, kind.strike
 }
@@ -146,6 +154,8 @@ type disaster struct {
 	desks []*desk
 	calls int // to balai without power
 
+	newcomers int // that were invited only to make the ledger write
+
 	decisions map[string]string // the answers that the officers have given, by words of the question
 }
 
@@ -200,6 +210,7 @@ func (d *disaster) cutOthers() {
 }
 
 func (d *disaster) loseDisk() {
+	d.desks[d.victim].sufferFaults()
 	d.desks[d.victim].lose()
 	d.cutOthers()
 }
