@@ -133,6 +133,7 @@ func (n *Node) openFeatures() error {
 		n.openAdmin,
 		n.openTraining,
 		n.reapplyRevocations,
+		n.takeOverSavedWork,
 	)
 }
 

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"crypto/ed25519"
 	"fmt"
 	"time"
@@ -47,8 +48,15 @@ func (n *Node) openCases() error {
 	n.carers = carers.New(f.Base(), n.cases, n.peerQueue, n.member.CustodianOf, 2*f.Config.Tuning.GossipInterval)
 	n.register(n.carers)
 
-	n.restoreReview = restorereview.New(f.Base(), f.TidyFormerFolders)
+	n.restoreReview = restorereview.New(f.Base(), n.cases, f.DB, f.TidyFormerFolders)
 	n.register(n.restoreReview)
+	return nil
+}
+
+// takeOverSavedWork merges what staff had saved in the folder that a restore set aside. It follows reapplyRevocations,
+// so that nothing comes back about somebody who was erased.
+func (n *Node) takeOverSavedWork() error {
+	n.restoreReview.TakeOverSavedWork(context.Background())
 	return nil
 }
 

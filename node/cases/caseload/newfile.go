@@ -76,6 +76,11 @@ func (m *merger) keepOwnAllergies(listsBefore []allergyRecord) error {
 			lost = care.MergeAllergies(lost, item)
 		}
 	}
+	return m.listAllergiesAgain(lost, before, after, m.newFile)
+}
+
+// listAllergiesAgain writes a list that adds the lost items to those that a merge has left. It goes out with the transfer h.
+func (m *merger) listAllergiesAgain(lost string, before, after PersonAllergies, h domain.HandoffID) error {
 	if lost == "" {
 		return nil
 	}
@@ -89,7 +94,7 @@ func (m *merger) keepOwnAllergies(listsBefore []allergyRecord) error {
 	}
 	for _, data := range rows {
 		row := newRecord(m.caseTx, data)
-		row.Handoff, m.added = m.newFile, true
+		row.Handoff, m.added = h, true
 		if err := put(m.tx, table.Allergies, m.c.ID, string(row.ID), row); err != nil {
 			return err
 		}

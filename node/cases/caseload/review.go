@@ -74,6 +74,8 @@ type reviewRow struct {
 	FollowedUp []string         `json:"followedUp,omitempty"` // the signs that were dealt with since the case was last closed
 
 	Removals []RemovalNotice `json:"removals,omitempty"`
+
+	ChartRestored time.Time `json:"chartRestored,omitzero"` // see ChartRestoredAt
 }
 
 func reviewRowOf(tx domain.Tx, id domain.CaseID) (reviewRow, error) {
@@ -89,7 +91,7 @@ func (f *caseTx) changeReview(change func(*reviewRow)) error {
 	}
 	change(&row)
 	switch {
-	case row.Closure != nil || len(row.SentBack)+len(row.FollowUps)+len(row.Removals) > 0:
+	case row.Closure != nil || len(row.SentBack)+len(row.FollowUps)+len(row.Removals) > 0 || !row.ChartRestored.IsZero():
 		return put(f.tx, table.Reviews, f.c.ID, id, row)
 	case found:
 		return f.tx.Delete(table.Reviews, id, id)

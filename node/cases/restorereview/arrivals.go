@@ -43,7 +43,7 @@ func (c *comparison) isInBoth(was, now domain.CaseID, text, other json.RawMessag
 }
 
 // withoutArrival drops the rows that the node wrote by itself when the file came. It has written them again.
-func withoutArrival(entries []entry) []entry {
-	came, found := domain.First(entries, func(e entry) bool { return e.Kind == string(table.CaseHandoffs) })
-	return slices.DeleteFunc(entries, func(e entry) bool { return found && e.By == "" && !e.Care && e.At.Equal(came.At) })
+func withoutArrival(entries []save) []save {
+	came, found := domain.First(entries, func(e save) bool { return e.Kind == string(table.CaseHandoffs) })
+	return slices.DeleteFunc(entries, func(e save) bool { return found && e.By == "" && !e.Care && e.At.Equal(came.At) })
 }

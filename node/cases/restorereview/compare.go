@@ -19,31 +19,44 @@ import (
 type Found struct {
 	Work      []restorestate.SetAsideWork
 	Unchecked []restorestate.Unchecked // cases that are better protected there
+
+	candidates map[int]candidate // by their place in Work
+}
+
+// A save is an entry of a list, with its row if the node could take it over.
+type save struct {
+	entry
+	id  string
+	row json.RawMessage
 }
 
 type comparison struct {
 	Found
+	balai            domain.BalaiCode
 	former, restored domain.Tx
 
 	since  time.Time // the two parted then, so an older row that differs was changed on the restored side
 	writes map[domain.CaseID][]domain.AuditEntry
 
 	arrivals map[domain.CaseID]referral.Stored // of the former folder
+
+	erasedThere map[domain.CaseID]time.Time // nil if the former folder's erasures cannot be read
 }
 
 // Compare finds the work of a former folder. With an error, it returns what it could read.
-func Compare(former, restored domain.Tx) (Found, error) {
+func Compare(balai domain.BalaiCode, former, restored domain.Tx) (Found, error) {
 	shared, lines, err := access.AuditTrail{}.WritesBeyond(former, restored)
 	if err != nil {
 		return Found{}, err
 	}
-	c := &comparison{former: former, restored: restored, since: shared.Add(1), writes: map[domain.CaseID][]domain.AuditEntry{}}
+	c := &comparison{balai: balai, former: former, restored: restored, since: shared.Add(1), writes: map[domain.CaseID][]domain.AuditEntry{}}
 	for _, line := range lines {
 		c.writes[line.Case] = append(c.writes[line.Case], line)
 		if at := line.At.Add(-time.Second); at.Before(c.since) { // a reverted machine may have had a wrong clock
 			c.since = at
 		}
 	}
+	c.candidates = map[int]candidate{}
 	erased, err := erasedCases(restored)
 	if err != nil {
 		return Found{}, err
@@ -80,6 +93,9 @@ func erasedCases(tx domain.Tx) (map[domain.CaseID]time.Time, error) {
 // addErasures closes each case that was erased only in the former folder, and lists the erasure.
 func (c *comparison) addErasures() error {
 	erased, err := erasedCases(c.former)
+	if err == nil {
+		c.erasedThere = erased
+	}
 	for formerID, at := range erased {
 		id, unread := c.restoredID(formerID)
 		err = cmp.Or(err, unread)
@@ -113,23 +129,53 @@ func (c *comparison) addCase(was domain.Case, id domain.CaseID) error {
 	if err != nil || isUntouched {
 		return err
 	}
-	entries, unread := c.entriesOf(was, now)
+	saves, unread := c.savesOf(was, now)
 	if now.ID != "" && now.ID != was.ID {
-		entries = withoutArrival(entries)
+		saves = withoutArrival(saves)
 	}
-	if len(entries) == 0 {
+	if len(saves) == 0 {
 		return unread
 	}
-	work := restorestate.SetAsideWork{Case: id, Entries: entries, Number: was.Number, Lead: was.Lead, Unit: was.Unit, Groups: was.Groups()}
+	work := restorestate.SetAsideWork{Case: id, Number: was.Number, Lead: was.Lead, Unit: was.Unit, Groups: was.Groups()}
+	for _, s := range saves {
+		work.Entries = append(work.Entries, s.entry)
+	}
+	wasUnchecked, err := restorestate.UncheckedOf(c.former, was.ID)
+	unread = cmp.Or(unread, err)
 	if now.ID == "" {
 		person, err := stored.Row[domain.Person](c.former, table.Persons, was.ID, was.Person)
 		work.Handoff = c.arrivals[was.ID].ID
 		work.Claims, unread = person.Claims, cmp.Or(unread, err)
-	} else if !was.OpensTo(now.Groups()) || slices.ContainsFunc(entries, isRestriction) {
+	} else if wasUnchecked.IsSet() || wasBetterProtected(work, now) {
 		c.Unchecked = append(c.Unchecked, restorestate.Unchecked{Case: id, Source: c.since})
+	}
+	isStranger := now.ID == "" && work.Handoff == "" // registered there, so no case here will ever be the same
+	if unread == nil && !isStranger {                // an unread row may be the one that protects the others
+		c.addCandidate(was.ID, saves)
 	}
 	c.Work = append(c.Work, work)
 	return unread
+}
+
+// addCandidate is for the list that is appended next.
+func (c *comparison) addCandidate(formerID domain.CaseID, saves []save) {
+	if _, isErased := c.erasedThere[formerID]; isErased || c.erasedThere == nil {
+		return
+	}
+	var rows []restorestate.SavedRow
+	for i, s := range saves {
+		if s.row != nil {
+			rows = append(rows, restorestate.SavedRow{Entry: i, ID: s.id, Row: s.row})
+		}
+	}
+	if len(rows) > 0 {
+		c.candidates[len(c.Work)] = candidate{formerID, rows}
+	}
+}
+
+// wasBetterProtected reports whether the former folder had a group, a restriction or a withdrawal that the case here may lack.
+func wasBetterProtected(work restorestate.SetAsideWork, here domain.Case) bool {
+	return !work.StandIn().OpensTo(here.Groups()) || slices.ContainsFunc(work.Entries, isRestriction)
 }
 
 func isRestriction(e restorestate.SetAsideEntry) bool {
@@ -142,7 +188,7 @@ var byProducts = []table.Name{
 	table.FormsThere, table.DangerReadings, table.Reviews, table.MadeConfidential,
 }
 
-func (c *comparison) entriesOf(was, now domain.Case) (entries []restorestate.SetAsideEntry, unread error) {
+func (c *comparison) savesOf(was, now domain.Case) (saves []save, unread error) {
 	for _, t := range table.All() {
 		if t.Holds != table.TheCase || slices.Contains(byProducts, t.Name) {
 			continue
@@ -152,20 +198,20 @@ func (c *comparison) entriesOf(was, now domain.Case) (entries []restorestate.Set
 			if err != nil || c.isInBoth(was.ID, now.ID, text, other) {
 				return err
 			}
-			some, err := c.describe(t.Name, text)
-			entries = append(entries, some...)
+			some, err := c.describe(t.Name, id, text, other == nil)
+			saves = append(saves, some...)
 			return err
 		})
 		unread = cmp.Or(unread, err)
 	}
-	entries = append(entries, c.changesOfCase(was, now, len(entries) > 0)...)
-	slices.SortStableFunc(entries, func(a, b restorestate.SetAsideEntry) int { return a.At.Compare(b.At) })
-	return entries, unread
+	saves = append(saves, c.changesOfCase(was, now, len(saves) > 0)...)
+	slices.SortStableFunc(saves, func(a, b save) int { return a.At.Compare(b.At) })
+	return saves, unread
 }
 
 // changesOfCase asks the audit trail, because the row of the case does not say which side has changed it, and a
 // deleted row says nothing.
-func (c *comparison) changesOfCase(was, now domain.Case, hasRows bool) []restorestate.SetAsideEntry {
+func (c *comparison) changesOfCase(was, now domain.Case, hasRows bool) []save {
 	for _, line := range slices.Backward(c.writes[was.ID]) {
 		mayBeRead := line.Act == string(access.Assist)
 		if mayBeRead || hasRows && line.Act == string(domain.AddToCase) {
@@ -175,7 +221,7 @@ func (c *comparison) changesOfCase(was, now domain.Case, hasRows bool) []restore
 		if was.Alert != now.Alert {
 			entry.Text, entry.Care = was.Alert, true
 		}
-		return []restorestate.SetAsideEntry{entry}
+		return []save{{entry: entry}}
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
@@ -27,7 +28,8 @@ var careTables = []table.Name{
 }
 
 // describe returns the saves in a row that differs, or nothing if the row is older than the parting.
-func (c *comparison) describe(t table.Name, text json.RawMessage) ([]restorestate.SetAsideEntry, error) {
+// isNew says that the restored node lacks the row. Otherwise it is an edit, which is not taken over.
+func (c *comparison) describe(t table.Name, id string, text json.RawMessage, isNew bool) ([]save, error) {
 	if t == table.Rounds {
 		return c.doses(text)
 	}
@@ -46,7 +48,11 @@ func (c *comparison) describe(t table.Name, text json.RawMessage) ([]restorestat
 	if add := details[t]; add != nil {
 		err = add(&e, text)
 	}
-	return []restorestate.SetAsideEntry{e}, err
+	s := save{entry: e}
+	if isNew && slices.Contains(caseload.TakenOverTables, t) {
+		s.id, s.row = id, slices.Clone(text)
+	}
+	return []save{s}, err
 }
 
 // timesOfWriting are the fields in which rows say when something was saved.
@@ -112,7 +118,7 @@ func decoding[T any](add func(*entry, T)) func(*entry, json.RawMessage) error {
 	}
 }
 
-func (c *comparison) doses(text json.RawMessage) (entries []entry, _ error) {
+func (c *comparison) doses(text json.RawMessage) (saves []save, _ error) {
 	var round care.Record[care.Round]
 	if err := json.Unmarshal(text, &round); err != nil {
 		return nil, err
@@ -129,13 +135,22 @@ func (c *comparison) doses(text json.RawMessage) (entries []entry, _ error) {
 		if d.At.Before(c.since) {
 			continue
 		}
-		entries = append(entries, entry{
+		s := save{id: string(round.ID), entry: entry{
 			Kind: string(table.Rounds), At: d.At, By: round.By, Code: d.Outcome, Care: true,
 			Text:            joined(d.What, string(round.Data.Day)+" "+d.Time, d.Remark),
 			Confidentiality: cmp.Or(groups[d.Medicine], care.ConfidentialityOfMedicine(d.What)),
-		})
+		}}
+		if round.Balai == c.balai { // another balai sends its own rounds again, whole
+			alone := round
+			alone.Data.Doses = []care.Dose{d}
+			s.row, err = json.Marshal(alone)
+			if err != nil {
+				return nil, err
+			}
+		}
+		saves = append(saves, s)
 	}
-	return entries, nil
+	return saves, nil
 }
 
 func groupOf(m care.Medicine) domain.ConfidentialityGroup {

@@ -19,6 +19,8 @@ type FormerFolder struct {
 	Outside    bool   `json:"outside,omitempty" doc:"It lies where the node cannot delete it"`
 	AwaitsHead bool   `json:"awaitsHead,omitempty" doc:"This node has a tested backup, so the head may have the folder destroyed"`
 	Confirmed  bool   `json:"confirmed,omitempty" doc:"The head has decided that, and the node has not finished it"`
+
+	Kept int `json:"-"` // the entries that the next start takes over; only a restore tells it
 }
 
 // formerFolders takes the number of items that wait, by folder.

@@ -1,5 +1,13 @@
-// Package restorereview lists what a restore or a repair leaves for staff: work that only a former data folder has,
-// repaired cases that wait for a check, and the times whose work is missing.
+// Package restorereview takes over the work that only a former data folder has, and lists what a restore or a repair
+// leaves for staff: the rest of that work, cases that wait for a check, and the times whose work is missing.
+//
+// The work of a former folder goes through these steps:
+//
+//  1. The restore calls Compare, which makes one list for each case (compare.go, describe.go).
+//  2. For the folder that this restore has set aside, it calls Found.KeepForTakeOver. That adds the notes, documents,
+//     doses and other new rows to their lists (keep.go). Found.Store writes the lists into the restored store.
+//  3. The started node calls Service.TakeOverSavedWork, which has package caseload merge those rows (takeover.go).
+//  4. Staff read what is left, enter it again, and finish each list (list.go, Service.Finish).
 package restorereview
 
 import (
@@ -22,13 +30,19 @@ const ofRestore = "restore"
 type Service struct {
 	base       feature.Base
 	authorizer access.Authorizer
+	cases      Cases
+	blobs      Blobs
 
 	tidyFolders func(context.Context) error
+
+	// awaitsArrival has the ids of the lists whose rows wait for a transfer to bring their case again.
+	// TakeOverSavedWork writes it, first at the start and then only from watchArrivals.
+	awaitsArrival []restorestate.SetAsideWork
 }
 
 // New returns the service of a node. tidyFolders deletes the former folders whose destruction is confirmed.
-func New(base feature.Base, tidyFolders func(context.Context) error) *Service {
-	return &Service{base: base, authorizer: access.Authorizer{Clock: base.Clock}, tidyFolders: tidyFolders}
+func New(base feature.Base, cases Cases, blobs Blobs, tidyFolders func(context.Context) error) *Service {
+	return &Service{base: base, authorizer: access.Authorizer{Clock: base.Clock}, cases: cases, blobs: blobs, tidyFolders: tidyFolders}
 }
 
 var errNoItem = domain.NotFound.Because("there is no such record")
@@ -87,22 +101,23 @@ func (s *Service) decidingAct(by domain.Actor) domain.Action {
 	return domain.WriteCase
 }
 
-// tableHooks returns the hook for erasure.
+// tableHooks returns the hooks for erasure and for housekeeping.
 func (s *Service) tableHooks() []feature.TableHooks {
 	about := func(_ domain.Tx, work restorestate.SetAsideWork, row *feature.Row) error {
 		row.Who, row.Number, row.Day = feature.WhoIs(work.Claims...), work.Number, domain.DayOf(work.Listed.In(s.base.Zone))
+		row.Key = work.SavedUnder
 		if work.Case != "" {
 			row.Cases = []domain.CaseID{work.Case}
 		}
 		return nil
 	}
 	label := domain.Label{ID: "Yang tertinggal di server lama", EN: "Work left on the old server"}
-	return []feature.TableHooks{{Table: table.SetAside, Label: label, Search: feature.Each(table.SetAside, about)}}
+	return []feature.TableHooks{{Table: table.SetAside, Label: label, Search: feature.Each(table.SetAside, about), Files: savedDocuments}}
 }
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks()}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.watchArrivals}
 }
 
 // eventHandlers returns the handlers of domain events.

@@ -261,6 +261,7 @@ var kinds = map[string]Kind{
 	// After a restore or a repair.
 	ToCheckGap:    toWarn,
 	SetAsideCare:  toWarn,
+	ChartRestored: toWarn,
 	ToEnterAgain:  {Harm: HarmCare},
 	ToCheckRepair: {Harm: HarmRights},
 

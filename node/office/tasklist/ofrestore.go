@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"slices"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/table"
@@ -18,6 +19,7 @@ const (
 
 	ToCheckGap    = "restore gap"    // the work of some time may be lost, and no list says which
 	SetAsideCare  = "set aside care" // a dose, an allergy or a danger is only in a former data folder
+	ChartRestored = "chart restored" // the node has taken over doses or allergies from there
 	ToEnterAgain  = "set aside"      // any work that is only there
 	ToCheckRepair = "repair check"   // a case has rows from an older copy
 
@@ -97,6 +99,52 @@ func (r *reader) ofSetAside(t *entry, work restorestate.SetAsideWork) ([]Assigne
 		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Users: nurses, May: access.Assist, Not: c.Lead}})
 	}
 	return list, err
+}
+
+// ofChartNotices reads the row of a case that says what has changed without anybody here doing it.
+func (r *reader) ofChartNotices(t *entry, decode func(any) error) ([]AssignedTask, error) {
+	removals, err := r.ofRemovals(t, decode)
+	if err != nil {
+		return nil, err
+	}
+	restored, err := r.ofRestoredChart(t)
+	return append(removals, restored...), err
+}
+
+// ofRestoredChart tells the lead and each nurse once, because they may have planned doses with a chart that lacked some.
+func (r *reader) ofRestoredChart(t *entry) ([]AssignedTask, error) {
+	id := domain.CaseID(t.at.owner)
+	at, err := caseload.ChartRestoredAt(r.tx, id)
+	if err != nil {
+		return nil, err
+	}
+	if at.IsZero() {
+		return nil, nil
+	}
+	c, err := r.about(t, id)
+	if err != nil {
+		return nil, err
+	}
+	if c == nil || !c.InCare() || c.Died != "" {
+		return nil, nil
+	}
+	chart := string(id) + "/obat"
+	forLead := AssignedTask{
+		TaskItem: TaskItem{Kind: ChartRestored, Case: id, Number: c.Number, Path: "/kasus/" + chart, Since: at, Due: at.Add(atOnce)},
+		For:      r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead),
+		Until:    at.Add(week),
+	}
+	nurses, err := r.nursesOf(id)
+	if err != nil {
+		return nil, err
+	}
+	nurses = r.staff.active(nurses...)
+	if len(nurses) == 0 {
+		return []AssignedTask{forLead}, nil
+	}
+	forNurses := forLead
+	forNurses.Path, forNurses.For = "/dampingan/"+chart, Assignees{Users: nurses, May: access.Assist, Not: c.Lead}
+	return []AssignedTask{forLead, forNurses}, nil
 }
 
 // ofUnchecked also tells the head, who can give somebody the grants if the lead is away.

@@ -51,7 +51,7 @@ var standaloneTables = map[table.Name]standalone{
 
 	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetractionAndCopies)},
 	table.Changes:     {underCases: true, read: rowsBy((*reader).ofKeptChange)},
-	table.Reviews:     {underCases: true, read: (*reader).ofRemovals},
+	table.Reviews:     {underCases: true, read: (*reader).ofChartNotices},
 
 	table.Prepared:   {underCases: true, read: rowsBy((*reader).ofPrepared)},
 	table.Outsides:   {underCases: true, read: rowsBy((*reader).ofOutside)},

@@ -21,8 +21,9 @@ func FormerName(dir string, now time.Time) string {
 	return filepath.Clean(dir) + formerInfix + now.Format("20060102-150405")
 }
 
-// ListSetAside stores in a folder that was just restored what each former folder has beyond it.
-func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []restorereview.FormerFolder, _ error) {
+// ListSetAside stores in a folder that was just restored what each former folder has beyond it. If trusted, it also keeps
+// the new rows of the folder that this restore has set aside, for the node to take over. After a theft none is trusted.
+func (f *Folder) ListSetAside(ctx context.Context, recovery string, trusted bool) (added []restorereview.FormerFolder, _ error) {
 	known, err := stored.In(f.DB.View, func(tx domain.Tx) ([]restorestate.Folder, error) { return restorestate.Folders(tx) })
 	if err != nil {
 		return nil, err
@@ -36,7 +37,7 @@ func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []res
 		if isListed || !store.Exists(dir) {
 			continue
 		}
-		found, err := f.compareWithFormer(dir, recovery)
+		found, err := f.compareWithFormer(ctx, dir, recovery, trusted && isJustSetAside(dir, f.Config.Dir, known))
 		if err != nil { // damage may be why it was set aside
 			f.Log.Warn("not all of a former data folder can be read", "folder", dir, "err", err)
 			former.Incomplete = true
@@ -44,7 +45,8 @@ func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []res
 		if err := f.DB.Update(ctx, func(tx domain.Tx) error { return found.Store(tx, former, f.Clock().UTC(), NewID) }); err != nil {
 			return nil, err
 		}
-		added = append(added, restorereview.FormerFolder{Name: former.Name, Incomplete: former.Incomplete, Open: len(found.Work)})
+		kept, lists := found.Counts()
+		added = append(added, restorereview.FormerFolder{Name: former.Name, Incomplete: former.Incomplete, Open: lists, Kept: kept})
 	}
 	if len(added) == 0 {
 		return nil, nil
@@ -57,6 +59,14 @@ func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []res
 	return added, nil
 }
 
+// isJustSetAside reports whether former is the newest folder beside the data folder dir, and no node has run since it
+// was set aside. Staff may have typed the work of any other folder again.
+func isJustSetAside(former, dir string, known []restorestate.Folder) bool {
+	beside := FormerFoldersBeside(dir) // their names sort by time
+	isNewest := len(beside) > 0 && beside[len(beside)-1] == former
+	return isNewest && !slices.ContainsFunc(known, func(k restorestate.Folder) bool { return k.Name == filepath.Base(former) })
+}
+
 // forgetTestsAndDecisions is for a restored node. Its rows speak of backups that it no longer has.
 func forgetTestsAndDecisions(tx domain.Tx) error {
 	return restorestate.ChangeFolders(tx, func(all []restorestate.Folder) []restorestate.Folder {
@@ -67,7 +77,7 @@ func forgetTestsAndDecisions(tx domain.Tx) error {
 	})
 }
 
-func (f *Folder) compareWithFormer(dir, recovery string) (found restorereview.Found, err error) {
+func (f *Folder) compareWithFormer(ctx context.Context, dir, recovery string, takesOver bool) (found restorereview.Found, err error) {
 	cfg := f.Config
 	cfg.Dir, cfg.Log = dir, nil
 	former, err := unlock(cfg, "unlock the keys")
@@ -87,10 +97,13 @@ func (f *Folder) compareWithFormer(dir, recovery string) (found restorereview.Fo
 	}
 	err = former.DB.View(func(was domain.Tx) error {
 		return f.DB.View(func(now domain.Tx) (err error) {
-			found, err = restorereview.Compare(was, now)
+			found, err = restorereview.Compare(f.ID.Balai(), was, now)
 			return err
 		})
 	})
+	if takesOver {
+		found.KeepForTakeOver(ctx, former.DB, f.DB, NewID)
+	}
 	if err == nil && former.DB.Damage() != nil {
 		err = store.ErrDamaged
 	}

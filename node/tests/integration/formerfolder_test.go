@@ -60,7 +60,8 @@ func testTheHeadDestroysAFormerFolder(t *testing.T) {
 	c.WaitFor("a tested backup", func() bool { return !okOf[client.Backups](t)(n.As("admin").Backups(ctx)).Proven.IsZero() })
 	n.WaitKept()
 	c.Cut("MGL")
-	n.Note(stays.ID, "progress", "Zqtertinggal")
+	order := map[string]string{"name": "Zqtertinggal", "dose": "1 tablet", "prescriber": "dokter"} // an order is only listed
+	n.Must("worker", http.MethodPost, "/cases/"+string(stays.ID)+"/medicines", order, nil)
 	c.Kill("MGL")
 	c.Heal("MGL")
 	name := restoreSettingAside(t, n.Balai, c.Of("SRK"), sheet)

@@ -88,6 +88,7 @@ const (
 	noDoseGiven   = "Belum pernah tercatat diberikan"
 )
 
+// The folder with the work is not the one that this restore sets aside, so nothing of it is taken over.
 func TestWorkThatIsSetAsideIsListedByCase(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, testWorkThatIsSetAside)
@@ -105,6 +106,8 @@ func testWorkThatIsSetAside(t *testing.T) {
 	n.WaitKept()
 	n.Stop()
 	n.PutBack(image)
+	withoutWork := n.Dir + "-copy"
+	must(t, os.CopyFS(withoutWork, os.DirFS(n.Dir)))
 
 	t.Log("a node that reaches no peer works as before")
 	c.Cut("MGL")
@@ -141,9 +144,12 @@ func testWorkThatIsSetAside(t *testing.T) {
 	n.Stop()
 	c.Heal("MGL")
 	former := n.Dir
-	setAside := func() { must(t, os.Rename(former, datadir.FormerName(n.Dir, time.Now()))) }
+	setAside := func() {
+		must(t, os.Rename(former, datadir.FormerName(n.Dir, time.Now().Add(-time.Minute))))
+		must(t, os.Rename(withoutWork, datadir.FormerName(n.Dir, time.Now())))
+	}
 	got, err := n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: c.Of("SRK"), Meanwhile: setAside})
-	if err != nil || len(got.SetAside) != 1 || got.SetAside[0].Incomplete {
+	if err != nil || len(got.SetAside) != 2 || got.SetAside[0].Incomplete {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	n.Start()
@@ -213,6 +219,8 @@ func testAnArrivalThatIsTakenAgain(t *testing.T) {
 	second := caseOf(inBoth)
 	n.Assign(second)
 	n.Must("worker", http.MethodPut, "/cases/"+string(second)+"/allergies", nodetest.At{Body: client.AllergyInput{To: "Zqalergi"}}, nil)
+	n.id = string(second)
+	n.prescribe("Zqobat", "")
 	caseOf(receive("Sumini"))
 
 	n.Stop()
@@ -228,8 +236,8 @@ func testAnArrivalThatIsTakenAgain(t *testing.T) {
 	if got := items["Paimin"]; first == second || got.Absent || got.Case != string(first) {
 		t.Errorf("the case %s became %s, and is listed as %+v", first, second, got)
 	}
-	n.finds("the entries", fmt.Sprint(items["Paimin"].Entries), "Zqalergi", "!Zqpengirim", "!persons")
-	n.reads("head", "/cases/"+string(first)+"/medicines", `"setAside":true`)
+	n.finds("the entries", fmt.Sprint(items["Paimin"].Entries), "Zqobat", "!Zqalergi", "!Zqpengirim", "!persons")
+	n.reads("head", "/cases/"+string(first)+"/medicines", `"setAside":true`, "Zqalergi")
 	n.finds("the page", pageOf(t, n.Balai, "head", "/server-lama"), "Sumini", "Cari dulu PM ini", "!Daftarkan PM lagi")
 }
 

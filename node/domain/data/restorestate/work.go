@@ -2,6 +2,7 @@ package restorestate
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -28,6 +29,18 @@ type SetAsideWork struct {
 	Groups []domain.ConfidentialityGroup `json:"groups,omitempty"`
 
 	Handoff domain.HandoffID `json:"handoff,omitempty"` // the transfer that brought it, which this node may yet take again
+
+	// The rows that the node has yet to take over. Only the folder that the last restore set aside has any.
+	Saved []SavedRow `json:"saved,omitempty"`
+	// SavedUnder owns the key of their documents while the node lacks the case. If it is empty, the case does.
+	SavedUnder string `json:"savedUnder,omitempty"`
+}
+
+// A SavedRow is what the former folder had stored for one entry. That of a dose is its round without the other doses.
+type SavedRow struct {
+	Entry int             `json:"entry"` // its place in SetAsideWork.Entries
+	ID    string          `json:"id"`
+	Row   json.RawMessage `json:"row"`
 }
 
 // A SetAsideEntry is one save.

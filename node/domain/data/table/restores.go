@@ -1,7 +1,8 @@
 package table
 
-// SetAside has the work of a former data folder, until staff have entered it again. The id is random.
-var SetAside = ofSomebody("set aside", "restorestate.SetAsideWork", Node, forGood, revokesNothing)
+// SetAside has the work of a former data folder, until the node has taken it over or staff have entered it again.
+// The id is random.
+var SetAside = ofSomebody("set aside", "restorestate.SetAsideWork", Node, forGood, withFiles, revokesNothing)
 
 var _ = settings(
 	Setting{ID: "not kept: behind", Row: "restorestate.Behind"},

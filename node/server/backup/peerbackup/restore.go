@@ -128,7 +128,7 @@ func fromFile(ctx context.Context, cfg datadir.Config, r Restoring, a *applicati
 	wantsMore := a != nil && !r.FileOnly && (mayBeMore || a.Filed || r.AskBackupPeers)
 	fetches := wantsMore || a != nil && (a.ID.Admitted || a.StandsIn())
 	if err == nil && !fetches {
-		out.SetAside, err = f.ListSetAside(ctx, r.Recovery)
+		out.SetAside, err = f.ListSetAside(ctx, r.Recovery, !r.UndoRevocations)
 	}
 	switch {
 	case err != nil:
@@ -296,7 +296,7 @@ func fromBackupPeers(ctx context.Context, cfg datadir.Config, r Restoring, a *ap
 	if out.Settings, err = node.SavedSettings(); err != nil {
 		return out, err
 	}
-	if out.SetAside, err = node.ListSetAside(ctx, r.Recovery); err != nil {
+	if out.SetAside, err = node.ListSetAside(ctx, r.Recovery, !r.UndoRevocations); err != nil {
 		return out, err
 	}
 	out.Members = len(line.Members)

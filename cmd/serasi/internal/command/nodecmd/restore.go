@@ -269,6 +269,10 @@ func (a Commands) tellRestored(got peerbackup.Restored) {
 
 func (a Commands) tellOfSetAside(got peerbackup.Restored) {
 	for _, former := range got.SetAside {
+		if former.Kept > 0 {
+			a.Tell(a.T("Catatan baru dari %s yang diambil alih server saat dinyalakan: paling banyak %d.",
+				"New entries of %s that the node takes over when it starts: up to %d."), former.Name, former.Kept)
+		}
 		a.Tell(a.T("Daftar pekerjaan yang hanya ada di %s: %d. Petugas melihatnya di /server-lama.",
 			"Lists of work that only %s has: %d. Staff see them under /server-lama."),
 			former.Name, former.Open)
