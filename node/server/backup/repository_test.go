@@ -134,7 +134,7 @@ func (o *office) restore(path string, want map[string]document) error {
 	file, err := os.Open(path)
 	must(o.t, err)
 	cfg := emptyFolder(o.t)
-	f, err := datadir.Restore(o.t.Context(), cfg, file, o.recovery)
+	f, err := datadir.LoadBackup(o.t.Context(), cfg, file, o.recovery)
 	must(o.t, file.Close())
 	if err != nil {
 		return err

@@ -49,9 +49,9 @@ type Folder struct {
 
 	Changes, News *loop.Signal // as in feature.Base
 
-	ReviewCodes []string // of the two links, if Restore opened this folder
+	ReviewCodes []string // of the two links, if a restore opened this folder
 
-	// MissingDocuments counts those that the backup lacked, if Restore opened this folder.
+	// MissingDocuments counts those that the backup lacked, if a restore opened this folder.
 	MissingDocuments int
 
 	repaired atomic.Pointer[SelfRepair]

@@ -23,7 +23,7 @@ func notKept(t table.Name, _, id string) bool {
 	return t == table.Directory || t == table.Settings && (id == "pulse" || strings.HasPrefix(id, NotKeptRow) || strings.HasPrefix(id, "statements "))
 }
 
-// Replay is Restore from what the backup peers had. It also returns how many documents they lacked.
+// Replay is LoadBackup from what the backup peers had. It also returns how many documents they lacked.
 func Replay(ctx context.Context, cfg Config, g store.Generation, recovery string) (_ *Folder, lacking int, err error) {
 	f, err := unlock(cfg, "make new keys")
 	if err != nil {

@@ -29,9 +29,9 @@ const (
 	skippedLetters = 100  // of each register
 )
 
-// Restore fills an empty folder from a backup, which the recovery key opens, and
+// LoadBackup fills an empty folder from a backup, which the recovery key opens, and
 // returns the folder open, with all access suspended. A daily backup must be an *os.File beside its documents.
-func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (*Folder, error) {
+func LoadBackup(ctx context.Context, cfg Config, backup io.Reader, recovery string) (*Folder, error) {
 	f, err := unlock(cfg, "make new keys")
 	if err != nil {
 		return nil, err

@@ -40,7 +40,7 @@ func escrowedFolder(t *testing.T) (c datadir.Config, recovery, number string) {
 	key, err2 := fs.ReadFile(kept, "recovery.key")
 	recipient, err3 := recoverykey.RecipientOf(string(key))
 	c = withNewRootKey(t, datadir.Config{Dir: filepath.Join(t.TempDir(), "SRK"), Tuning: datadir.Tuning{MinFree: 1}})
-	f, err := datadir.Restore(t.Context(), c, bytes.NewReader(backup), string(key))
+	f, err := datadir.LoadBackup(t.Context(), c, bytes.NewReader(backup), string(key))
 	noError(t, err1, err2, err3, err)
 	number = lastNumber(t, f)
 	noError(t, f.EscrowRootKey(recipient), f.Close())

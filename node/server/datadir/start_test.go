@@ -33,7 +33,7 @@ func TestARestoreThatWasCutShortIsFinishedAtTheStart(t *testing.T) {
 			c := datadir.Config{Dir: filepath.Join(t.TempDir(), "SRK"), Key: "file:" + root, Tuning: datadir.Tuning{MinFree: 1}}
 			c.Tuning.System.Disk = disk
 			made := vault.NewFile(root)
-			f, err := datadir.Restore(t.Context(), c, bytes.NewReader(backup), string(recovery))
+			f, err := datadir.LoadBackup(t.Context(), c, bytes.NewReader(backup), string(recovery))
 			if err := errors.Join(err1, err2, made, err); err != nil {
 				t.Fatal(err)
 			}

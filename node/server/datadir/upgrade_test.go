@@ -44,7 +44,7 @@ func TestClaimsOfFormat2GoUnderTheirCases(t *testing.T) {
 		},
 		"the backup": func(c datadir.Config) (*datadir.Folder, error) {
 			c.Dir += "-restored"
-			return datadir.Restore(t.Context(), c, bytes.NewReader(backup), string(recovery))
+			return datadir.LoadBackup(t.Context(), c, bytes.NewReader(backup), string(recovery))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

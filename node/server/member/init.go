@@ -8,7 +8,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -36,13 +35,11 @@ type Founding struct {
 
 	OfficerNames []string // the signed names in the officers' .pub files; may be empty
 
-	// Backup, which Recovery opens, is of a balai whose federation is gone or never
-	// had a second member. The new federation begins with its cases, and Code and
-	// Zone come from the backup.
-	Backup   io.Reader
-	Recovery string
+	// FromBackup is for a balai whose federation is gone or never had a second member. The new federation
+	// begins with the cases of its backup, and Code and Zone come from there. Package restore founds it.
+	FromBackup bool
 
-	// InPlace is Backup for a node that was restored into the folder already, and has found no member with a ledger.
+	// InPlace is for a node that was restored into the folder already, and has found no member with a ledger.
 	InPlace bool
 }
 
@@ -57,7 +54,7 @@ func (f *Founding) Check() error {
 	if f.Seats == 0 {
 		f.Seats = 5
 	}
-	if f.Backup == nil {
+	if !f.FromBackup {
 		blame(!ledger.NodeID(f.Code).Valid(), "code", "must be 3 to 8 capital letters and digits, a letter first")
 		_, err := datadir.Zone(f.Zone)
 		blame(err != nil, "zone", "must be WIB, WITA or WIT")
@@ -131,9 +128,6 @@ func Init(ctx context.Context, cfg datadir.Config, founding Founding) (SetupResu
 	}
 	if err := errors.Join(cfg.Check(), founding.Check()); err != nil {
 		return SetupResult{}, err
-	}
-	if founding.Backup != nil {
-		return initFromBackup(ctx, cfg, founding)
 	}
 	return create(ctx, cfg, founding.Code, founding.Zone, func(f *datadir.Folder, id *datadir.Identity) (SetupResult, error) {
 		return SetupResult{}, foundLedger(ctx, f, id, founding)

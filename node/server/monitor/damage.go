@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"serasi/node/cluster/health"
-	"serasi/node/server/backup/repair"
 	"serasi/node/server/datadir"
+	"serasi/node/server/restore/repair"
 )
 
 // A damageWatch remembers the source for a repair, because finding it reads a file that may have 100,000 lines.

@@ -12,8 +12,8 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/platform/store"
 	"serasi/node/platform/vault"
-	"serasi/node/server/backup/repair"
 	"serasi/node/server/datadir"
+	"serasi/node/server/restore/repair"
 	"serasi/replication"
 	"serasi/replication/ledger"
 )

@@ -54,7 +54,7 @@ func testHandoffsUnderWayOutliveAFire(t *testing.T) {
 	mgl.WaitKept()
 	loseAtPeers(t, mgl, before, srk, c.Of("GWA"))
 	c.Kill("MGL")
-	if got, err := mgl.ComeBack(nodetest.Comeback{Key: key, Inviter: srk, Kept: mark}); err != nil || got.Lacking != 1 {
+	if got, err := mgl.ComeBack(nodetest.Comeback{Key: key, Inviter: srk, Kept: mark}); err != nil || got.MissingDocuments != 1 {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	mgl.Start()

@@ -151,7 +151,7 @@ func testARevocationOutlivesEveryWayBack(t *testing.T) {
 	t.Log("restore FILE needs no officers, and they hold from the first answer on, also without a line")
 	mgl.Stop()
 	got, err := mgl.ComeBack(nodetest.Comeback{Key: file, WithFile: true})
-	if err != nil || !got.Heard || got.Newer.IsZero() {
+	if err != nil || !got.HasRevocations || got.Newer.IsZero() {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	c.Cut("MGL")

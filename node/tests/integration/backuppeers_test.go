@@ -74,7 +74,7 @@ func testNoCaseDiesWithADisk(t *testing.T) {
 
 	t.Log("after a fire: the key and an invitation")
 	got, err := mgl.ComeBack(nodetest.Comeback{Key: old, Inviter: srk, Kept: kept})
-	if err != nil || len(got.Sources) != 2 || got.Lacking != 0 || got.Sources[0].Silent || got.Sources[1].Silent {
+	if err != nil || len(got.Sources) != 2 || got.MissingDocuments != 0 || got.Sources[0].Silent || got.Sources[1].Silent {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	stillHolds()

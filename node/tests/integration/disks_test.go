@@ -425,7 +425,7 @@ func (d *dyingDisk) notesIn(path string) (n int) {
 	must(d.t, os.WriteFile(cfg.Dir+".root", bytes.Repeat([]byte("5a"), 32), 0o600))
 	file, err := os.Open(path)
 	must(d.t, err)
-	f, err := datadir.Restore(d.t.Context(), cfg, file, d.srk.Sheet.RecoveryKey())
+	f, err := datadir.LoadBackup(d.t.Context(), cfg, file, d.srk.Sheet.RecoveryKey())
 	must(d.t, errors.Join(err, file.Close()))
 	err = f.DB.View(func(tx domain.Tx) error {
 		return tx.All(table.Notes, func(owner, _ string, _ func(any) error) (bool, error) {

@@ -49,7 +49,7 @@ func testLostDocumentsAreShownAskedForAndBlockNothing(t *testing.T) {
 		must(os.Remove(filepath.Join(srk.Dir, "kept", "MGL", "pieces", blob.Name())))
 	}
 	got, err := mgl.ComeBack(nodetest.Comeback{Key: key, Inviter: srk})
-	if err != nil || got.Lacking != 3 {
+	if err != nil || got.MissingDocuments != 3 {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 

@@ -149,7 +149,7 @@ func testWorkThatIsSetAside(t *testing.T) {
 		must(t, os.Rename(withoutWork, datadir.FormerName(n.Dir, time.Now())))
 	}
 	got, err := n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: c.Of("SRK"), Meanwhile: setAside})
-	if err != nil || len(got.SetAside) != 2 || got.SetAside[0].Incomplete {
+	if err != nil || len(got.FormerFolders) != 2 || got.FormerFolders[0].Incomplete {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	n.Start()

@@ -36,7 +36,7 @@ func testAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
 	mgl.WaitKept()
 	mgl.WaitKept()
 	mgl.Stop()
-	if got, err := mgl.ComeBack(nodetest.Comeback{Key: file, WithFile: true}); err != nil || !got.Heard {
+	if got, err := mgl.ComeBack(nodetest.Comeback{Key: file, WithFile: true}); err != nil || !got.HasRevocations {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	changeStore := func(change func(domain.Tx) error) {

@@ -41,7 +41,7 @@ func testTheOnlyReachableBalaiComesBack(t *testing.T) {
 	gwa.Start()
 
 	got, err := srk.ComeBack(nodetest.Comeback{Key: key, Inviter: gwa, Kept: kept})
-	if err != nil || len(got.Sources) != 2 || got.Lacking != 0 || got.Settings["mail-from"] != "serasi@balai.test" {
+	if err != nil || len(got.Sources) != 2 || got.MissingDocuments != 0 || got.Settings["mail-from"] != "serasi@balai.test" {
 		t.Fatalf("came back as %+v: %v", got, err)
 	}
 	srk.Start()

@@ -277,7 +277,7 @@ func testANoticeOutlivesARestoreOfBothEnds(t *testing.T) {
 		b.WaitKept()
 		b.WaitKept() // a revocation follows its batch
 		b.Stop()
-		if got, err := b.ComeBack(nodetest.Comeback{Key: files[i], WithFile: true}); err != nil || !got.Heard {
+		if got, err := b.ComeBack(nodetest.Comeback{Key: files[i], WithFile: true}); err != nil || !got.HasRevocations {
 			t.Fatalf("%s came back as %+v: %v", b.Code, got, err)
 		}
 		b.Start()

@@ -12,9 +12,8 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/platform/vault"
-	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/datadir"
+	"serasi/node/server/restore"
 )
 
 // Keeping has the balai keep each other's copies, with a batch at each tick. Other tests have that off.
@@ -80,26 +79,25 @@ type Comeback struct {
 
 // ComeBack restores a stopped balai into a new folder, and has the officer approve if that is asked.
 // The next Start calls PassReview.
-func (b *Balai) ComeBack(how Comeback) (got peerbackup.Restored, err error) {
+func (b *Balai) ComeBack(how Comeback) (got restore.Result, err error) {
 	b.c.T.Helper()
-	b.newHome()
-	root := b.Dir + ".root"
-	if err := vault.NewFile(root); err != nil {
-		b.c.T.Fatal(err)
-	}
-	b.config.Key = "file:" + root
-	r := peerbackup.Restoring{Recovery: how.Key.identity, FileOnly: how.FileOnly, UndoRevocations: how.UndoRevocations}
+	r := restore.Request{RecoveryKey: how.Key.identity, FileOnly: how.FileOnly, UndoRevocations: how.UndoRevocations}
+	b.replaceDisk()
 	if how.WithFile {
 		r.File = bytes.NewReader(how.Key.file)
 	}
 	if how.Inviter != nil {
 		r.Invitation = b.invitation(how.Inviter)
-		r.Waiting = func(print string) {
+		r.Progress = func(event restore.Event) {
+			filed, isFiled := event.(restore.AwaitingOfficers)
+			if !isFiled {
+				return
+			}
 			if how.Meanwhile != nil {
 				how.Meanwhile()
 			}
-			b.approveAnew(how.Inviter, print)
-			r.Waiting = nil // only now: an earlier try may have ended before it asked the officers
+			b.approveAnew(how.Inviter, filed.Fingerprint)
+			r.Progress = nil // only now: an earlier try may have ended before it asked the officers
 		}
 	}
 	// A restore waits for its approval without a limit, so a test needs its own.
@@ -107,7 +105,7 @@ func (b *Balai) ComeBack(how Comeback) (got peerbackup.Restored, err error) {
 	defer cancel()
 	// As an operator does: while a backup peer is silent, the same command again.
 	b.c.WaitFor("the keepers of "+b.Code+" to answer", func() bool {
-		got, err = peerbackup.Restore(ctx, b.config, r)
+		got, err = b.restore(ctx, r)
 		return how.WithFile || !errors.Is(err, domain.Unavailable)
 	})
 	if err == nil {

@@ -10,9 +10,9 @@ import (
 	"serasi/node/cluster/officer"
 	"serasi/node/platform/vault"
 	"serasi/node/server"
-	"serasi/node/server/backup/repair"
 	"serasi/node/server/datadir"
 	"serasi/node/server/monitor"
+	"serasi/node/server/restore/repair"
 	"serasi/node/tests/nodetest/virtual"
 )
 

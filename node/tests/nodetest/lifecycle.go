@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"bytes"
+	"context"
 	"io"
 	"os"
 
@@ -11,6 +12,7 @@ import (
 	"serasi/node/platform/vault"
 	"serasi/node/server"
 	"serasi/node/server/member"
+	"serasi/node/server/restore"
 )
 
 // Kill ends balai at one moment, as a power cut does: nobody hears them any
@@ -96,12 +98,7 @@ func (b *Balai) Restore(s Saved) {
 // RestoreSuspended is Restore that leaves the review to the test, and returns its links.
 func (b *Balai) RestoreSuspended(s Saved) [2]string {
 	b.c.T.Helper()
-	b.newHome()
-	root := b.Dir + ".root"
-	if err := vault.NewFile(root); err != nil {
-		b.c.T.Fatal(err)
-	}
-	b.config.Key = "file:" + root
+	b.replaceDisk()
 	var backup io.Reader = bytes.NewReader(s.file)
 	if s.daily != "" {
 		file, err := os.Open(s.daily)
@@ -109,12 +106,33 @@ func (b *Balai) RestoreSuspended(s Saved) [2]string {
 		defer func() { _ = file.Close() }()
 		backup = file
 	}
-	made, err := member.Restore(b.c.T.Context(), b.config, backup, s.identity, "")
+	made, err := b.restore(b.c.T.Context(), restore.Request{File: backup, RecoveryKey: s.identity})
 	if err != nil {
 		b.c.T.Fatalf("restore %s: %v", b.Code, err)
 	}
 	b.c.forget(b.Code, s.papers)
 	return made.Review
+}
+
+// restore does what serasi restore does in an empty folder.
+func (b *Balai) restore(ctx context.Context, request restore.Request) (restore.Result, error) {
+	got, err := restore.Run(ctx, b.config, request)
+	if err != nil {
+		return got, err
+	}
+	err = got.Finish()
+	return got, err
+}
+
+// replaceDisk gives a stopped balai an empty folder and a new root key.
+func (b *Balai) replaceDisk() {
+	b.c.T.Helper()
+	b.newHome()
+	root := b.Dir + ".root"
+	if err := vault.NewFile(root); err != nil {
+		b.c.T.Fatal(err)
+	}
+	b.config.Key = "file:" + root
 }
 
 // newHome gives a stopped balai an empty folder.

@@ -14,9 +14,9 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/bench"
 	"serasi/node/server/member"
+	"serasi/node/server/restore"
 )
 
 func (a Commands) benchRestore() *cobra.Command {
@@ -66,14 +66,21 @@ func (f *Fleet) burnAndRestore(ctx context.Context, cases int) (all []finding, e
 	}
 	restoring, refuse := context.WithCancelCause(ctx)
 	defer refuse(nil)
-	_, err = peerbackup.Restore(restoring, cfg,
-		peerbackup.Restoring{Recovery: recovery, Invitation: inv.Text, Waiting: func(fingerprint string) {
-			if err := f.Approve(ctx, c, lost, member.SetupResult{Fingerprint: fingerprint}, f.officer); err != nil {
-				refuse(err)
-			}
-		}})
+	approve := func(event restore.Event) {
+		filed, isFiled := event.(restore.AwaitingOfficers)
+		if !isFiled {
+			return
+		}
+		if err := f.Approve(ctx, c, lost, member.SetupResult{Fingerprint: filed.Fingerprint}, f.officer); err != nil {
+			refuse(err)
+		}
+	}
+	restored, err := restore.Run(restoring, cfg, restore.Request{RecoveryKey: recovery, Invitation: inv.Text, Progress: approve})
 	if err != nil {
 		return nil, errors.Join(err, context.Cause(restoring))
+	}
+	if err := restored.Finish(); err != nil {
+		return nil, err
 	}
 	note := fmt.Sprintf("%d cases without documents, over loopback", cases)
 	f.note(&all, finding{"serasi restore, from the keepers", time.Since(began).Seconds(), "s", note})

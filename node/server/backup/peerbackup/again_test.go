@@ -1,17 +1,14 @@
 package peerbackup
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
-	"serasi/federation/rpc"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/platform/recoverykey"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -117,56 +114,5 @@ func TestARestartHidesNoLag(t *testing.T) {
 		}
 		w.change(func() { w.silent["GWA"] = false })
 		w.until("the lag to end", func() bool { return gwa().LacksSince.IsZero() && gwa().DocumentsSince.IsZero() })
-	})
-}
-
-func TestSavedKeysOpenWithEitherTheRootKeyOrTheRecoveryKey(t *testing.T) {
-	t.Parallel()
-	w := &world{t: t}
-	invitation, err := rpc.Invitation{Inviter: "SRK", Endpoints: []string{"a:1"}, Code: "MGL", Expires: time.Unix(6000, 0)}.Encode()
-	w.must(err)
-	_, first, err := recoverykey.New()
-	w.must(err)
-	_, second, err := recoverykey.New()
-	w.must(err)
-	cfg := w.config()
-	cfg.Key, cfg.Ask = "passphrase", func() ([]byte, error) { return []byte("a passphrase for tests"), nil }
-	otherRoot := cfg
-	otherRoot.Key = w.config().Key
-	saved, err := applicationFor(cfg, first, invitation)
-	w.must(err)
-	w.must(saved.save())
-
-	if a, err := applicationFor(cfg, second, invitation+"\r\n"); err != nil || !a.ID.PublicKey().Equal(saved.ID.PublicKey()) {
-		t.Errorf("with another recovery key: %v", err)
-	}
-	if _, err := applicationFor(otherRoot, second, invitation); !errors.Is(err, domain.Invalid) {
-		t.Errorf("with neither key: %v", err)
-	}
-	if a, err := applicationFor(otherRoot, first, invitation); err != nil || !a.ID.PublicKey().Equal(saved.ID.PublicKey()) || a.save() != nil {
-		t.Errorf("with another root key: %v", err)
-	}
-}
-
-func FuzzSavedApplication(f *testing.F) {
-	w := &world{t: f}
-	golden, err := os.ReadFile("testdata/application-1/keys")
-	w.must(err)
-	recovery, err := os.ReadFile("testdata/application-1/recovery.txt")
-	w.must(err)
-	f.Add(golden)
-	f.Add(golden[:len(golden)/2])
-	f.Fuzz(func(t *testing.T, content []byte) {
-		a := &application{recovery: string(recovery), dir: t.TempDir()}
-		if err := os.WriteFile(filepath.Join(a.dir, applicationFile), content, 0o600); err != nil {
-			t.Fatal(err)
-		}
-		err := a.load()
-		if err != nil && (string(content) == string(golden) || !errors.Is(err, domain.Invalid)) {
-			t.Fatal(err)
-		}
-		if err == nil && (a.ID.Code != "MGL" || a.ID.Advertise != "mgl.example:7400" || !a.Filed) {
-			t.Errorf("read the keys of %s at %s", a.ID.Code, a.ID.Advertise)
-		}
 	})
 }

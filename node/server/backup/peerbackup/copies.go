@@ -16,7 +16,7 @@ type keptCopy struct {
 	whole generation // of which the backup peer says that it has all rows; may be zero
 }
 
-func (f *fetch) copyOf(from *Source, signed [][]byte, keys []ed25519.PublicKey) (c keptCopy, found bool) {
+func (f *Fetch) copyOf(from *Source, signed [][]byte, keys []ed25519.PublicKey) (c keptCopy, found bool) {
 	for _, b := range signed {
 		if l, err := genuineLink(b, f.balai, keys); err == nil {
 			c.links = append(c.links, l)
@@ -50,7 +50,7 @@ func (c keptCopy) covers(other keptCopy) bool {
 
 // doubt says why a person must choose the backup peer: one that may have more is silent, or a node has gone
 // on from an older state, and each backup peer has work that the other lacks.
-func (f *fetch) doubt() error {
+func (f *Fetch) doubt() error {
 	var whole []domain.BalaiCode
 	for _, code := range slices.Sorted(maps.Keys(f.copies)) {
 		if !f.sources[code].Until.IsZero() {
@@ -85,7 +85,7 @@ func (f *fetch) doubt() error {
 func minute(t time.Time) string { return t.Local().Format("2006-01-02 15:04 MST") }
 
 // usable returns the links to restore from, and the ends of the copies that the choice of a backup peer gives up.
-func (f *fetch) usable() (links []link, givenUp []position) {
+func (f *Fetch) usable() (links []link, givenUp []position) {
 	chosen, found := f.copies[f.chosen]
 	if f.chosen != "" && !found {
 		return nil, nil
@@ -111,7 +111,7 @@ func (f *fetch) usable() (links []link, givenUp []position) {
 }
 
 // judge notes who had less than what was restored, and who could not give what it claimed.
-func (f *fetch) judge(best generation) {
+func (f *Fetch) judge(best generation) {
 	for code, source := range f.sources {
 		whole := f.copies[code].whole
 		switch {
@@ -125,7 +125,7 @@ func (f *fetch) judge(best generation) {
 }
 
 // areWithin reports whether a store that stood at was has all that the backup peers who answer have whole.
-func (f *fetch) areWithin(was chain) bool {
+func (f *Fetch) areWithin(was chain) bool {
 	for _, c := range f.copies {
 		if c.whole.base.signed != nil && !was.includes(c.whole.last().position(), nil) {
 			return false

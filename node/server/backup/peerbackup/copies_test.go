@@ -66,7 +66,7 @@ func TestGivenUpWorkHasATimeAlsoWithoutAWholeCopy(t *testing.T) {
 		base := link{linkHead: linkHead{Base: true, Chain: chain, Rank: rank, Made: made.UnixMilli()}}
 		return keptCopy{top: generation{base: base}}
 	}
-	f := &fetch{
+	f := &Fetch{
 		chosen:  "GWA",
 		copies:  map[domain.BalaiCode]keptCopy{"GWA": copyOf(1, 1), "SRK": copyOf(3, 2)},
 		sources: map[domain.BalaiCode]*Source{"GWA": {Until: made}, "SRK": {}},
@@ -208,16 +208,18 @@ func TestARestoreSaysOnceWhichBackupPeerItAwaits(t *testing.T) {
 		mgl.stop()
 		w.change(func() { w.admitted++ })
 		var told []domain.BalaiCode
-		f := &fetch{line: mgl, balai: "MGL", rest: 5 * time.Second}
+		f := &Fetch{line: mgl, balai: "MGL", rest: 5 * time.Second}
 		f.awaiting = func(members []domain.BalaiCode, _ time.Duration) { told = append(told, members...) }
 		members := []domain.BalaiCode{"GWA", "SRK"}
 
-		w.must(f.find(t.Context(), members, 10*time.Second))
+		_, err := f.Find(t.Context(), members, 10*time.Second)
+		w.must(err)
 		if len(told) > 0 {
 			t.Errorf("both answer, and it awaits %v", told)
 		}
 		w.silence(true, "SRK")
-		w.must(f.find(t.Context(), members, surveyWithin+3*f.rest))
+		_, err = f.Find(t.Context(), members, surveyWithin+3*f.rest)
+		w.must(err)
 		if !slices.Equal(told, []domain.BalaiCode{"SRK"}) {
 			t.Errorf("SRK is silent, and it awaits %v", told)
 		}

@@ -271,12 +271,8 @@ func (w *world) restoreWithNewKey() *balai {
 	old.stop()
 	w.change(func() { w.admitted++ })
 	cfg := w.config()
-	f := &fetch{line: old, balai: "MGL", rest: time.Millisecond}
-	var err error
-	f.shelf, err = openShelf(filepath.Join(cfg.Dir, datadir.RestoreFolder))
-	w.must(err)
-	w.must(f.find(w.t.Context(), w.codes[:len(w.codes)-1], 0))
-	back, err := f.newest(w.t.Context(), cfg, w.recovery, nil, new(Restored))
+	f := w.findCopies(cfg, old, "")
+	back, _, err := w.replay(f, cfg)
 	w.must(err)
 
 	public, private, err := ed25519.GenerateKey(nil)
@@ -286,7 +282,7 @@ func (w *world) restoreWithNewKey() *balai {
 		id.Raft[0]++
 	}))
 	w.rotated.Store(&ledger.KeyPeriod{Key: public, From: 9, Began: ledger.At(time.Now())})
-	w.must(f.keepForInheritance(w.t.Context(), back, w.recovery))
+	w.must(f.KeepAsOwnCopy(w.t.Context(), back, w.recovery))
 	w.must(errors.Join(back.Close(), os.RemoveAll(f.shelf.dir)))
 	return &balai{world: w, code: "MGL", cfg: cfg, key: old.key}
 }

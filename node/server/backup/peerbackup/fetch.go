@@ -37,23 +37,46 @@ type Source struct {
 	GivenUpUntil time.Time `json:"givenUpUntil,omitzero"` // how far that work reaches, also if its copy is not whole
 }
 
-// A fetch brings what the backup peers have of a balai onto a shelf.
-type fetch struct {
+// A Fetch downloads the copy of a lost node from its backup peers. Call Find, Rows, Documents and Replay in that order.
+// A later Fetch with the same folder does not download again what is there.
+type Fetch struct {
 	line  Line
 	balai domain.BalaiCode
 	shelf *shelf
 	rest  time.Duration // between two tries
 	files string        // a store whose documents need not be fetched; may be empty
 
-	awaiting func([]domain.BalaiCode, time.Duration) // see Restoring.Awaiting
+	awaiting func([]domain.BalaiCode, time.Duration) // see FetchConfig.Awaiting
 
 	chosen   domain.BalaiCode // the backup peer whose copy is to count; may be empty
 	holdings map[domain.BalaiCode]*holding
 	copies   map[domain.BalaiCode]keptCopy
+	newest   fetchedCopy
 	replayed *replayed // nil until a store is built from the copy
 
 	mu      sync.Mutex // guards sources
 	sources map[domain.BalaiCode]*Source
+}
+
+// FetchConfig says what a Fetch downloads, and where to.
+type FetchConfig struct {
+	Line     Line // with keys that the federation officers have admitted
+	Balai    domain.BalaiCode
+	FromPeer domain.BalaiCode // the backup peer whose copy counts; may be empty
+	Dir      string
+	Pause    time.Duration // between two tries
+
+	// Awaiting is told whose answer Find still needs, whenever that changes, and how much longer it waits. It may be nil.
+	Awaiting func(members []domain.BalaiCode, left time.Duration)
+}
+
+// NewFetch opens the folder of a download.
+func NewFetch(c FetchConfig) (*Fetch, error) {
+	downloads, err := openShelf(c.Dir)
+	if err != nil {
+		return nil, err
+	}
+	return &Fetch{line: c.Line, balai: c.Balai, chosen: c.FromPeer, shelf: downloads, rest: c.Pause, awaiting: c.Awaiting}, nil
 }
 
 // survey asks all members at once what they have.
@@ -107,8 +130,8 @@ func voters(holdings map[domain.BalaiCode]*holding) (n int) {
 	return n
 }
 
-// find asks until all who are said to keep the balai have given their links, or its patience ends.
-func (f *fetch) find(ctx context.Context, members []domain.BalaiCode, patience time.Duration) error {
+// Find asks until all who are said to keep the balai have given their links, or its patience ends.
+func (f *Fetch) Find(ctx context.Context, members []domain.BalaiCode, patience time.Duration) (Answers, error) {
 	f.holdings, f.sources = map[domain.BalaiCode]*holding{}, map[domain.BalaiCode]*Source{}
 	given := map[domain.BalaiCode][][]byte{}
 	var told []domain.BalaiCode
@@ -130,7 +153,7 @@ func (f *fetch) find(ctx context.Context, members []domain.BalaiCode, patience t
 			f.awaiting(awaited, left)
 		}
 		if err := rest(ctx, f.rest); err != nil {
-			return err
+			return Answers{}, err
 		}
 	}
 	keys := vouched(f.holdings, f.chosen)
@@ -140,12 +163,12 @@ func (f *fetch) find(ctx context.Context, members []domain.BalaiCode, patience t
 			f.copies[code] = c
 		}
 	}
-	return nil
+	return Answers{holdings: f.holdings, chosen: f.chosen}, nil
 }
 
 // awaited are the silent backup peers whose copy may count. Until most members have named the balai's signing keys,
 // the members that have not are awaited too, even if a person has chosen a backup peer.
-func (f *fetch) awaited(members []domain.BalaiCode) (awaited []domain.BalaiCode) {
+func (f *Fetch) awaited(members []domain.BalaiCode) (awaited []domain.BalaiCode) {
 	tooFewNameKeys := 2*voters(f.holdings) <= len(members)
 	for _, code := range members {
 		source, h := f.sources[code], f.holdings[code]
@@ -160,7 +183,7 @@ func (f *fetch) awaited(members []domain.BalaiCode) (awaited []domain.BalaiCode)
 }
 
 // backupPeers are the members that have something of the balai, or of which one says so.
-func (f *fetch) backupPeers(members []domain.BalaiCode) []domain.BalaiCode {
+func (f *Fetch) backupPeers(members []domain.BalaiCode) []domain.BalaiCode {
 	return slices.DeleteFunc(slices.Clone(members), func(member domain.BalaiCode) bool {
 		for code, h := range f.holdings {
 			if code == member && h.Newest != nil || slices.Contains(h.BackupPeers, member) {
@@ -172,7 +195,7 @@ func (f *fetch) backupPeers(members []domain.BalaiCode) []domain.BalaiCode {
 }
 
 // linksOf returns nil unless it got them all.
-func (f *fetch) linksOf(ctx context.Context, peer domain.BalaiCode) (all [][]byte) {
+func (f *Fetch) linksOf(ctx context.Context, peer domain.BalaiCode) (all [][]byte) {
 	for weight := 0; weight < 2*weightAWard; {
 		a, _, err := ask(ctx, f.line, peer, request{Ask: askLinks, From: int64(len(all))}, nil)
 		if err != nil {
@@ -199,7 +222,7 @@ var errNobodyHas = fmt.Errorf("no keeper has this piece: %w", fs.ErrNotExist)
 
 // best fetches the rows of the generation that reaches furthest among those whose pieces the backup peers have between them.
 // A batch that nobody has ends its generation.
-func (f *fetch) best(ctx context.Context, links []link) (best generation, l list, err error) {
+func (f *Fetch) best(ctx context.Context, links []link) (best generation, l list, err error) {
 	for _, g := range generationsOf(links) {
 		if best.base.signed != nil && g.compare(best) <= 0 {
 			break
@@ -222,7 +245,7 @@ func (f *fetch) best(ctx context.Context, links []link) (best generation, l list
 }
 
 // checkKey notices a wrong recovery key before the documents are fetched, which may take hours.
-func (f *fetch) checkKey(l list, recovery string) error {
+func (f *Fetch) checkKey(l list, recovery string) error {
 	key, err := f.shelf.read(l.parts[0])
 	if err != nil {
 		return err
@@ -234,7 +257,7 @@ func (f *fetch) checkKey(l list, recovery string) error {
 	return nil
 }
 
-func (f *fetch) documentsOf(ctx context.Context, g generation, l list) error {
+func (f *Fetch) documentsOf(ctx context.Context, g generation, l list) error {
 	return f.all(ctx, slices.DeleteFunc(g.pieces(l), func(p wanted) bool { return !p.document || f.inFiles(p.name) }))
 }
 
@@ -249,7 +272,7 @@ func interrupted(peer domain.BalaiCode, cause error) error {
 		peer), cause)
 }
 
-func (f *fetch) rowsOf(ctx context.Context, g *generation) (l list, err error) {
+func (f *Fetch) rowsOf(ctx context.Context, g *generation) (l list, err error) {
 	if err := f.piece(ctx, wanted{name: g.base.Body}); err != nil {
 		return l, err
 	}
@@ -269,7 +292,7 @@ func (f *fetch) rowsOf(ctx context.Context, g *generation) (l list, err error) {
 }
 
 // all fetches the pieces that somebody has.
-func (f *fetch) all(ctx context.Context, pieces []wanted) error {
+func (f *Fetch) all(ctx context.Context, pieces []wanted) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	var fetching sync.WaitGroup
@@ -293,7 +316,7 @@ func (f *fetch) all(ctx context.Context, pieces []wanted) error {
 
 // answering are the backup peers to ask for a piece. Each gets its share of the work. One that never took a link,
 // because it was full or has lost its own disk, hands nothing out.
-func (f *fetch) answering(n name) (all []domain.BalaiCode) {
+func (f *Fetch) answering(n name) (all []domain.BalaiCode) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
@@ -305,14 +328,14 @@ func (f *fetch) answering(n name) (all []domain.BalaiCode) {
 	return slices.Concat(all[first:], all[:first])
 }
 
-func (f *fetch) blame(peer domain.BalaiCode) {
+func (f *Fetch) blame(peer domain.BalaiCode) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.sources[peer].False = true
 }
 
 // piece gets one from whoever has it. A backup peer that stops answering may have it, so that is an error.
-func (f *fetch) piece(ctx context.Context, p wanted) error {
+func (f *Fetch) piece(ctx context.Context, p wanted) error {
 	if f.shelf.sound(p.name) {
 		return nil
 	}
@@ -338,12 +361,12 @@ func (f *fetch) piece(ctx context.Context, p wanted) error {
 }
 
 // mayHave reports whether a backup peer that failed is worth waiting for. Once one is chosen, no other holds the restore up.
-func (f *fetch) mayHave(peer domain.BalaiCode, err error) bool {
+func (f *Fetch) mayHave(peer domain.BalaiCode, err error) bool {
 	return !errors.Is(err, domain.NotFound) && (f.chosen == "" || peer == f.chosen)
 }
 
 // from goes on where an earlier try ended, and begins anew once if what it then has is wrong.
-func (f *fetch) from(ctx context.Context, peer domain.BalaiCode, p wanted) error {
+func (f *Fetch) from(ctx context.Context, peer domain.BalaiCode, p wanted) error {
 	const largest = 256 << 20
 	resumed := f.shelf.received(p.name)
 	for have := resumed; ; {
@@ -369,7 +392,7 @@ func (f *fetch) from(ctx context.Context, peer domain.BalaiCode, p wanted) error
 	return err
 }
 
-func (f *fetch) inFiles(n name) bool {
+func (f *Fetch) inFiles(n name) bool {
 	if f.files == "" {
 		return false
 	}
@@ -378,7 +401,7 @@ func (f *fetch) inFiles(n name) bool {
 }
 
 // forStore is g as the store replays it.
-func (f *fetch) forStore(ctx context.Context, g generation, l list) (store.Generation, error) {
+func (f *Fetch) forStore(ctx context.Context, g generation, l list) (store.Generation, error) {
 	rows, err := f.shelf.rowsOf(g, l)
 	rows.Document = func(blob string, take func(io.Reader) (bool, error)) error { return f.document(ctx, blob, take) }
 	return rows, err
@@ -401,7 +424,7 @@ func (s *shelf) rowsOf(g generation, l list) (store.Generation, error) {
 }
 
 // document offers the copy that is here, and if that does not open, the one of each backup peer.
-func (f *fetch) document(ctx context.Context, blob string, take func(io.Reader) (bool, error)) error {
+func (f *Fetch) document(ctx context.Context, blob string, take func(io.Reader) (bool, error)) error {
 	n := blobNames([]string{blob})[0]
 	try := func(content *io.SectionReader, file io.Closer, err error) (bool, error) {
 		if err != nil {

@@ -49,9 +49,9 @@ type replayed struct {
 	at store.Point // of that store, before anything was written to it
 }
 
-// keepForInheritance makes the fetched generation the restored node's own copy, from which its first chain inherits.
+// KeepAsOwnCopy makes the fetched generation the restored node's own copy, from which its first chain inherits.
 // Call it when the node has its new identity. It does nothing if the node came from a file.
-func (f *fetch) keepForInheritance(ctx context.Context, node *datadir.Folder, recovery string) error {
+func (f *Fetch) KeepAsOwnCopy(ctx context.Context, node *datadir.Folder, recovery string) error {
 	from := f.replayed
 	if from == nil {
 		return nil
@@ -101,7 +101,7 @@ func renewKey(own *shelf, former name, recovery string) (recipient string, key n
 }
 
 // linkPieces makes a shelf of the replayed generation in dir. Hard links leave the downloads in place for another try.
-func (f *fetch) linkPieces(dir string) (*shelf, error) {
+func (f *Fetch) linkPieces(dir string) (*shelf, error) {
 	if err := os.RemoveAll(dir); err != nil {
 		return nil, err
 	}

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -147,17 +146,4 @@ func TestAMemberThatKnowsNoKeysHasNoVote(t *testing.T) {
 	if keys := vouched(map[domain.BalaiCode]*holding{"GWA": {Keys: []ed25519.PublicKey{{1}}}, "SRK": {}}, ""); len(keys) != 1 {
 		t.Errorf("vouched for %v", keys)
 	}
-}
-
-func TestNewerWorkThatWasSeenIsNotDroppedInSilence(t *testing.T) {
-	t.Parallel()
-	wait.Bubble(t, func(t *testing.T) {
-		w := newWorld(t, -1)
-		sh, err := openShelf(t.TempDir())
-		w.must(errors.Join(err, noteNewer(sh.dir, time.Now()), noteNewer(sh.dir, time.Time{}))) // the second try hears nobody
-		_, err = (&fetch{shelf: sh}).newest(t.Context(), datadir.Config{}, w.recovery, w.of("MGL").folder, new(Restored))
-		if !errors.Is(err, domain.Unavailable) || !strings.Contains(err.Error(), "--file-only") {
-			t.Errorf("with silent keepers: %v", err)
-		}
-	})
 }

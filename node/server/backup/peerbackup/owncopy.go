@@ -2,7 +2,6 @@ package peerbackup
 
 import (
 	"context"
-	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -85,41 +84,32 @@ func AskPeers(ctx context.Context, f *datadir.Folder) (PeerAnswer, error) {
 	return askMembers(ctx, line, line.Members, f)
 }
 
-func askMembers(ctx context.Context, line Line, members []domain.BalaiCode, f *datadir.Folder) (answer PeerAnswer, err error) {
-	var was chain
+func askMembers(ctx context.Context, line Line, members []domain.BalaiCode, f *datadir.Folder) (PeerAnswer, error) {
 	var taken takeover
-	if err := errors.Join(f.Setting(chainRow, &was), f.Setting(takeoverRow, &taken)); err != nil {
-		return answer, err
+	if err := f.Setting(takeoverRow, &taken); err != nil {
+		return PeerAnswer{}, err
 	}
-	var got Restored
-	holdings := survey(ctx, line, members)
-	if err := got.compareWith(ctx, line, holdings, f, was); err != nil {
-		return answer, err
-	}
-	silent, err := silentBackupPeers(f, holdings)
+	answers := Ask(ctx, line, members)
+	newer, err := answers.Beyond(f)
 	if err != nil {
-		return answer, err
+		return PeerAnswer{}, err
+	}
+	if err := answers.NoteIfBehind(ctx, f); err != nil {
+		return PeerAnswer{}, err
+	}
+	heard, err := answers.StoreRevocations(ctx, line, f)
+	if err != nil {
+		return PeerAnswer{}, err
+	}
+	silent, err := answers.SilentPeers(f)
+	if err != nil {
+		return PeerAnswer{}, err
 	}
 	anySilent := len(silent) > 0
-	for _, h := range holdings { // the members may know of a backup peer that was chosen after the source was made
-		anySilent = anySilent || slices.ContainsFunc(h.BackupPeers, func(code domain.BalaiCode) bool { return holdings[code] == nil })
+	for _, h := range answers.holdings { // the members may know of a backup peer that was chosen after the source was made
+		anySilent = anySilent || slices.ContainsFunc(h.BackupPeers, func(code domain.BalaiCode) bool { return answers.holdings[code] == nil })
 	}
-	noneHasMore := got.Heard && got.Newer.IsZero()
-	answer = PeerAnswer{Newer: got.Newer, Confirmed: noneHasMore && !anySilent}
+	noneHasMore := heard && newer.IsZero()
+	answer := PeerAnswer{Newer: newer, Confirmed: noneHasMore && !anySilent}
 	return answer, f.SaveSetting(ctx, takeoverRow, taken) // it is the same incarnation
-}
-
-// BeyondFile asks how far the backup peers are beyond a restored file, and stores nothing. If one of those that
-// the file names is silent, it may have more.
-func BeyondFile(ctx context.Context, line *member.Caller, f *datadir.Folder) (newer time.Time, anySilent bool, err error) {
-	var was chain
-	if err := f.Setting(chainRow, &was); err != nil {
-		return newer, false, err
-	}
-	holdings := survey(ctx, line, line.Members)
-	silent, err := silentBackupPeers(f, holdings)
-	if err != nil {
-		return newer, false, err
-	}
-	return newerThan(was, holdings, f), len(silent) > 0, nil
 }

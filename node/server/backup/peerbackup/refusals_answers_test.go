@@ -5,14 +5,11 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"strings"
 	"testing"
 	"time"
 
-	"serasi/federation/rpc"
 	"serasi/node/domain"
 	"serasi/node/tests/nodetest/wait"
 )
@@ -142,8 +139,9 @@ func TestARestoreSaysWhyItCannotFetch(t *testing.T) {
 		p.admitted++
 		fetched, err := openShelf(t.TempDir())
 		p.must(err)
-		f := &fetch{line: p.of("MGL"), balai: "MGL", shelf: fetched}
-		p.must(f.find(ctx, []domain.BalaiCode{"GWA"}, 0))
+		f := &Fetch{line: p.of("MGL"), balai: "MGL", shelf: fetched}
+		_, err = f.Find(ctx, []domain.BalaiCode{"GWA"}, 0)
+		p.must(err)
 		_, _, err = f.best(ctx, []link{p.base})
 		p.wantError("a base whose part nobody has", err, domain.NotFound)
 		p.wantError("that part", f.piece(ctx, wanted{name: name{1}}), errNobodyHas)
@@ -171,7 +169,7 @@ func TestAnotherRecoveryKeyIsNoticedBeforeAnythingIsReplaced(t *testing.T) {
 
 func TestARestoreDoesNotChooseAFormerKeyUnasked(t *testing.T) {
 	former, current := linkHead{Signer: [32]byte{1}}, linkHead{Signer: [32]byte{2}}
-	f := &fetch{
+	f := &Fetch{
 		holdings: map[domain.BalaiCode]*holding{"SRK": {Keys: []ed25519.PublicKey{former.Signer[:], current.Signer[:]}}},
 		sources:  map[domain.BalaiCode]*Source{"GWA": {Until: time.Now()}, "SRK": {Until: time.Now()}},
 		copies: map[domain.BalaiCode]keptCopy{
@@ -181,45 +179,5 @@ func TestARestoreDoesNotChooseAFormerKeyUnasked(t *testing.T) {
 	}
 	if err := f.doubt(); !errors.Is(err, domain.Conflict) || !strings.Contains(err.Error(), "--from SRK") {
 		t.Error(err)
-	}
-}
-
-// On the wall clock, because a restore opens real ports.
-func TestARestoreThatCannotApplyFetchesNothing(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t, -1)
-	mgl := w.of("MGL")
-	w.must(mgl.folder.SaveSetting(t.Context(), chainRow, chain{position: position{Chain: 1}}))
-	var file bytes.Buffer
-	_, err := mgl.folder.DB.Backup(t.Context(), &file, w.recipient)
-	w.must(err)
-	noNode := httptest.NewServer(http.NotFoundHandler())
-	defer noNode.Close()
-	invite := func(code string) string {
-		endpoints := []string{noNode.Listener.Addr().String()}
-		text, err := rpc.Invitation{Inviter: "SRK", Endpoints: endpoints, Code: code, Expires: time.Now().Add(time.Hour)}.Encode()
-		w.must(err)
-		return text
-	}
-	backup := func() *bytes.Reader { return bytes.NewReader(file.Bytes()) }
-	const anyPort = "127.0.0.1:0"
-	for what, tt := range map[string]struct {
-		listen string
-		with   Restoring
-		want   error
-	}{
-		"a bad setting":               {"nonsense", Restoring{File: backup()}, domain.Invalid},
-		"neither file nor invitation": {anyPort, Restoring{}, domain.Invalid},
-		"another balai's invitation":  {anyPort, Restoring{File: backup(), Invitation: invite("GWA")}, domain.Invalid},
-		"no inviter":                  {anyPort, Restoring{Invitation: invite("MGL")}, domain.Unavailable},
-		"no inviter, with a file":     {anyPort, Restoring{File: backup(), Invitation: invite("MGL")}, domain.Unavailable},
-	} {
-		cfg := w.config()
-		cfg.Version, cfg.Profile = "test", "lan"
-		cfg.Listen, cfg.People, cfg.Advertise = tt.listen, anyPort, noNode.Listener.Addr().String()
-		tt.with.Recovery = w.recovery
-		tt.with.Fetching = func() { t.Fatalf("%s: it fetches", what) }
-		_, err := Restore(t.Context(), cfg, tt.with)
-		w.wantError(what, err, tt.want)
 	}
 }

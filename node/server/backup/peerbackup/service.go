@@ -1,5 +1,5 @@
 // Package peerbackup continuously replicates an encrypted backup of this balai to two backup peers, stores backups
-// for other balai, and restores a lost node from its peers. The code calls them backup peers. DESIGN.md says who can do what.
+// for other balai, and downloads the copy of a lost node for package restore. DESIGN.md says who can do what.
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	base.go    the full copy; renewal.go seals one beside the batches; inherit.go makes one of pieces that the peers have
@@ -12,7 +12,8 @@
 //	repair.go  a damaged document comes back; owncopy.go gives the rows for a damaged database
 //	choice.go  who keeps this balai, and what people see of it; place.go puts one on another island;
 //	           lag.go says how far each is behind
-//	fetch.go   an empty machine gets them back; copies.go compares the backup peers; restore.go makes a node
+//	fetch.go   an empty machine gets them back; copies.go compares the backup peers; replay.go builds a database;
+//	           answers.go compares a stopped node with its peers
 package peerbackup
 
 import (

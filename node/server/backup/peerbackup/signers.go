@@ -29,7 +29,7 @@ func (w *ward) maySign(from peer.Caller, keys ledger.Keys, admitted uint64, l li
 
 // signedEarlier reports whether most members say that the key of a link came before that of another.
 // A machine that is being restored has no ledger to ask.
-func (f *fetch) signedEarlier(l, other link) bool {
+func (f *Fetch) signedEarlier(l, other link) bool {
 	votes := 0
 	for _, h := range f.holdings {
 		place := func(l link) int {
@@ -44,7 +44,7 @@ func (f *fetch) signedEarlier(l, other link) bool {
 
 // doubtKeys refuses to prefer the copy at best, which reaches furthest, to one under a later key. Whoever has a
 // former key can sign any rank, and a backup peer of an earlier release takes that.
-func (f *fetch) doubtKeys(best domain.BalaiCode, whole []domain.BalaiCode) error {
+func (f *Fetch) doubtKeys(best domain.BalaiCode, whole []domain.BalaiCode) error {
 	for _, code := range whole {
 		if f.signedEarlier(f.copies[best].top.last(), f.copies[code].top.last()) {
 			return domain.Conflict.Because("the copy at %s is signed with a former key of this balai, and the copy at %s with a later one: "+
@@ -55,7 +55,7 @@ func (f *fetch) doubtKeys(best domain.BalaiCode, whole []domain.BalaiCode) error
 }
 
 // withoutTakeovers drops the links of one backup peer that came after a link under a later key.
-func (f *fetch) withoutTakeovers(from *Source, links []link) (kept []link) {
+func (f *Fetch) withoutTakeovers(from *Source, links []link) (kept []link) {
 	var newest link // under the latest key so far
 	for _, l := range links {
 		switch {

@@ -274,27 +274,41 @@ func (b *balai) attach(owner, content string) string {
 }
 
 // burn stops MGL, has the officers admit it anew, and restores it from its backup peers into a folder that it returns.
-func (w *world) burn() (*datadir.Folder, Restored, error) {
+func (w *world) burn() (*datadir.Folder, Replayed, error) {
 	mgl := w.of("MGL")
 	mgl.stop()
 	w.change(func() { w.admitted++ })
 	return w.fetch()
 }
 
-func (w *world) fetch() (*datadir.Folder, Restored, error) { return w.fetchFrom("") }
+func (w *world) fetch() (*datadir.Folder, Replayed, error) { return w.fetchFrom("") }
 
-func (w *world) fetchFrom(chosen domain.BalaiCode) (*datadir.Folder, Restored, error) {
-	cfg, out := w.config(), Restored{}
-	f := &fetch{line: w.of("MGL"), balai: "MGL", chosen: chosen, rest: time.Millisecond}
-	var err error
-	f.shelf, err = openShelf(filepath.Join(cfg.Dir, datadir.RestoreFolder))
-	w.must(err)
-	w.must(f.find(w.t.Context(), w.codes[:len(w.codes)-1], 0))
-	back, err := f.newest(w.t.Context(), cfg, w.recovery, nil, &out)
+func (w *world) fetchFrom(chosen domain.BalaiCode) (*datadir.Folder, Replayed, error) {
+	cfg := w.config()
+	back, out, err := w.replay(w.findCopies(cfg, w.of("MGL"), chosen), cfg)
 	if err == nil {
 		w.t.Cleanup(func() { back.Close() })
 	}
 	return back, out, err
+}
+
+func (w *world) findCopies(cfg datadir.Config, line Line, chosen domain.BalaiCode) *Fetch {
+	dir := filepath.Join(cfg.Dir, datadir.RestoreFolder)
+	f, err := NewFetch(FetchConfig{Line: line, Balai: "MGL", FromPeer: chosen, Dir: dir, Pause: time.Millisecond})
+	w.must(err)
+	_, err = f.Find(w.t.Context(), w.codes[:len(w.codes)-1], 0)
+	w.must(err)
+	return f
+}
+
+func (w *world) replay(f *Fetch, cfg datadir.Config) (*datadir.Folder, Replayed, error) {
+	if _, err := f.Rows(w.t.Context(), nil); err != nil {
+		return nil, Replayed{}, err
+	}
+	if err := f.Documents(w.t.Context(), w.recovery); err != nil {
+		return nil, Replayed{}, err
+	}
+	return f.Replay(w.t.Context(), cfg, w.recovery)
 }
 
 func noteOf(f *datadir.Folder, owner string) (text string) {

@@ -18,12 +18,12 @@ import (
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/command/restorecmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/client"
 	"serasi/node/cluster/health"
 	"serasi/node/server/datadir"
 	"serasi/node/server/monitor"
+	"serasi/node/server/restore/restoreplan"
 )
 
 func (a Commands) DoctorCommand() *cobra.Command {

@@ -23,6 +23,7 @@ import (
 	"serasi/node/cluster/officer"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
+	"serasi/node/server/restore"
 )
 
 // initFlags holds the flags of init.
@@ -90,12 +91,18 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 		return a.setFirstKey(cmd, in)
 	}
 	founding := member.Founding{K: in.k, Seats: in.seats, InPlace: in.inPlace}
+	fromBackup := restore.Request{Founding: &founding}
 	found := func(cfg datadir.Config) (member.SetupResult, error) {
 		if err := a.foundingOfficers(&founding, in); err != nil {
 			return member.SetupResult{}, err
 		}
 		founding.K = cmp.Or(founding.K, len(founding.Officers)/2+1)
-		create := func() (member.SetupResult, error) { return member.Init(cmd.Context(), cfg, founding) }
+		create := func() (member.SetupResult, error) {
+			if founding.FromBackup {
+				return restoreIntoNewFederation(cmd.Context(), cfg, fromBackup)
+			}
+			return member.Init(cmd.Context(), cfg, founding)
+		}
 		if founding.InPlace {
 			return create()
 		}
@@ -113,7 +120,8 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 			return err
 		}
 		defer func() { _ = backup.Close() }()
-		founding.Backup, founding.Recovery = backup, recovery
+		founding.FromBackup = true
+		fromBackup.File, fromBackup.RecoveryKey = backup, recovery
 	} else if err := a.askCodeAndZone(&in); err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
+	"serasi/node/server/restore"
 )
 
 func (a Commands) JoinCommand() *cobra.Command {
@@ -29,7 +30,7 @@ func (a Commands) JoinCommand() *cobra.Command {
 			}
 			if o.inPlace {
 				return a.changeNode(cmd, func(cfg datadir.Config) (member.SetupResult, error) {
-					return member.Move(cmd.Context(), cfg, nil, "", invitation)
+					return member.Move(cmd.Context(), cfg, invitation)
 				})
 			}
 			do := func(cfg datadir.Config) (member.SetupResult, error) {
@@ -42,7 +43,8 @@ func (a Commands) JoinCommand() *cobra.Command {
 				}
 				defer func() { _ = backup.Close() }()
 				do = func(cfg datadir.Config) (member.SetupResult, error) {
-					return member.Move(cmd.Context(), cfg, backup, recovery, invitation)
+					request := restore.Request{File: backup, RecoveryKey: recovery, InvitationToAnother: invitation}
+					return restoreIntoNewFederation(cmd.Context(), cfg, request)
 				}
 			} else if err := a.Need(&zone, "zone", a.T("Zona waktu (WIB, WITA, WIT)", "Time zone (WIB, WITA, WIT)")); err != nil {
 				return err

@@ -11,7 +11,7 @@ import (
 	"serasi/cmd/serasi/internal/command/accountcmd"
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/node/server/backup/repair"
+	"serasi/node/server/restore/repair"
 )
 
 // repair repairs the damaged database in the data folder. backup may be nil.

@@ -16,9 +16,9 @@ import (
 	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // madeByFile, in the data folder, lets a repeat of init, join or restore recognise its own work. It is outside the

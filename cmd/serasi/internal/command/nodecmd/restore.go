@@ -18,17 +18,18 @@ import (
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/domain"
 	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
+	"serasi/node/server/restore"
+	"serasi/node/server/restore/restoreplan"
 )
 
 func (a Commands) RestoreCommand() *cobra.Command {
-	var recovery string
-	var r peerbackup.Restoring
+	var recovery, fromPeer string
+	var r restore.Request
 	var invited func() (string, error)
 	cmd := &cobra.Command{
 		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
@@ -65,10 +66,11 @@ func (a Commands) RestoreCommand() *cobra.Command {
 				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari server cadangan dengan --invitation (tanpa --dry-run)",
 					"name a backup, or fetch from the backup peers with --invitation (and no --dry-run)"))
 			}
-			if r.Recovery, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
+			if r.RecoveryKey, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
 				return err
 			}
-			r.From, r.AskBackupPeers = strings.ToUpper(r.From), a.IsStep
+			r.FromPeer = domain.BalaiCode(strings.ToUpper(fromPeer))
+			r.AlwaysAskPeers = a.IsStep
 			return a.restore(cmd, r)
 		},
 	}
@@ -78,7 +80,7 @@ func (a Commands) RestoreCommand() *cobra.Command {
 		"with --invitation: take FILE although the backup peers have newer work"))
 	cmd.Flags().BoolVar(&r.UndoRevocations, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
 		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
-	cmd.Flags().StringVar(&r.From, "from", "", a.T("server cadangan yang salinannya berlaku, bila yang lain tidak menjawab atau isinya berbeda",
+	cmd.Flags().StringVar(&fromPeer, "from", "", a.T("server cadangan yang salinannya berlaku, bila yang lain tidak menjawab atau isinya berbeda",
 		"the backup peer whose copy counts, if the other is silent or differs"))
 	invited = federationcmd.New(a.App).InvitationFlag(cmd)
 	a.dryFlag(cmd)
@@ -94,7 +96,7 @@ const (
 
 var errNotApproved = errors.New("the wait for the officers has ended")
 
-func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
+func (a Commands) restore(cmd *cobra.Command, r restore.Request) error {
 	if err := a.clearCutRestore(); err != nil {
 		return err
 	}
@@ -105,25 +107,21 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 	defer giveUp(nil)
 	waitEnds := time.AfterFunc(unlimited, func() { giveUp(errNotApproved) })
 	defer waitEnds.Stop()
-	r.Waiting = func(fingerprint string) {
-		a.AddToJSON("fingerprint", fingerprint)
-		waitEnds.Reset(max(answerTime, a.WaitForPeople(unlimited)))
-		a.Tell("%s %s", a.T("Menunggu admin pusat. Bacakan kode verifikasi ini kepada mereka lewat telepon:",
-			"Waiting for the federation officers. Read this fingerprint to them on the phone:"), fingerprint)
-	}
 	isApproved := false
-	r.Fetching = func() {
-		isApproved = true
-		waitEnds.Stop()
-		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
+	r.Progress = func(e restore.Event) {
+		switch e.(type) {
+		case restore.AwaitingOfficers:
+			waitEnds.Reset(max(answerTime, a.WaitForPeople(unlimited)))
+		case restore.Approved:
+			isApproved = true
+			waitEnds.Stop()
+		}
+		a.tellProgress(e)
 	}
-	r.StandingIn, r.Awaiting = a.tellStandIn, a.tellAwaited
-	r.Hindered = func(err error) { a.Tell("%s", a.Paint(terminal.Amber, a.Explain(err).Message)) }
-	r.LeaveUnfinished = !a.DryRun // until the settings are written
-	var got peerbackup.Restored
+	var got restore.Result
 	made, err := a.makeNode(cmd, func(cfg datadir.Config) (_ member.SetupResult, err error) {
-		got, err = peerbackup.Restore(ctx, cfg, r)
-		if datadir.RestoreUnfinished(cfg.Dir) {
+		got, err = restore.Run(ctx, cfg, r)
+		if !a.DryRun && datadir.RestoreUnfinished(cfg.Dir) {
 			a.CreatedFiles = nil // the next try needs the same root key
 		}
 		return got.SetupResult, err
@@ -143,16 +141,25 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 	}
 	if !a.DryRun {
 		backupcmd.New(a.App).RestoreSettings(cmd, got.Settings, &made)
-		if err := datadir.EndRestore(a.Dir); err != nil {
+		if err := got.Finish(); err != nil {
 			return err
 		}
 		a.tellRestored(got)
 		a.tellOfSetAside(got)
-		a.takeInFormerFolders(got)
+		a.tellWhereFormerFoldersAre(got)
 		a.tellOfKeys(got)
 		a.tellIfAlone(got)
 	}
 	return a.showMade(made)
+}
+
+// restoreIntoNewFederation is the restore of init --from and join --from. They take no settings from the backup.
+func restoreIntoNewFederation(ctx context.Context, cfg datadir.Config, r restore.Request) (member.SetupResult, error) {
+	got, err := restore.Run(ctx, cfg, r)
+	if err != nil {
+		return member.SetupResult{}, err
+	}
+	return got.SetupResult, got.Finish()
 }
 
 // withInvitationAdvice is up to the step, because it may run as a systemd unit, whose caller does not learn of the approval.
@@ -203,7 +210,25 @@ func isMadeByRestore(name string) bool {
 	}, name)
 }
 
-func (a Commands) tellRestored(got peerbackup.Restored) {
+// tellProgress prints one event of a restore.
+func (a Commands) tellProgress(event restore.Event) {
+	switch e := event.(type) {
+	case restore.AwaitingCalls:
+		a.tellStandIn(e.StandInState)
+	case restore.AwaitingOfficers:
+		a.AddToJSON("fingerprint", e.Fingerprint)
+		a.Tell("%s %s", a.T("Menunggu admin pusat. Bacakan kode verifikasi ini kepada mereka lewat telepon:",
+			"Waiting for the federation officers. Read this fingerprint to them on the phone:"), e.Fingerprint)
+	case restore.AwaitingMajority:
+		a.Tell("%s", a.Paint(terminal.Amber, a.Explain(e.Cause).Message))
+	case restore.Approved:
+		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
+	case restore.AwaitingPeers:
+		a.tellAwaited(e.Members, e.Left)
+	}
+}
+
+func (a Commands) tellRestored(got restore.Result) {
 	warn := func(format string, args ...any) { a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(format, args...))) }
 	anySilent := slices.ContainsFunc(got.Sources, func(s peerbackup.Source) bool { return s.Silent })
 	for _, s := range got.Sources {
@@ -224,28 +249,28 @@ func (a Commands) tellRestored(got peerbackup.Restored) {
 				"%s has less than the other backup peer: it was away, or it holds back the end."), s.Balai)
 		case anySilent:
 			a.Tell(a.T("%s punya pekerjaan sampai %s.", "%s has the work until %s."), s.Balai, a.Time(s.Until))
-		case got.Lacking > 0:
+		case got.MissingDocuments > 0:
 			a.Tell(a.T("%s punya semua catatan, tetapi tidak semua dokumen.", "%s has all records, but not all documents."), s.Balai)
 		default:
 			a.Tell(a.T("%s punya semuanya.", "%s has it all."), s.Balai)
 		}
 	}
-	if got.Lacks != nil {
+	if got.MissingRows != nil {
 		warn(a.T("Cadangan ini dibuat saat basis data sudah rusak: paling banyak %d kasus tidak lengkap. Perbaiki dengan cadangan sebelumnya: %s",
 			"This backup was made while the database was damaged: at most %d cases are incomplete. Repair it from an earlier backup: %s"),
-			got.Lacks.Cases, a.CommandLine("restore", "FILE"))
+			got.MissingRows.Cases, a.CommandLine("restore", "FILE"))
 	}
-	if got.Lacking > 0 && len(got.Sources) == 0 {
+	if got.MissingDocuments > 0 && len(got.Sources) == 0 {
 		warn(a.T("%d dokumen tidak ada di cadangan ini. Server mencarinya di server cadangan, dan menandai sisanya di kasusnya.",
-			"%d documents are not in this backup. The node asks its backup peers for them, and their cases show the rest."), got.Lacking)
+			"%d documents are not in this backup. The node asks its backup peers for them, and their cases show the rest."), got.MissingDocuments)
 	}
-	if got.Lacking > 0 && len(got.Sources) > 0 {
+	if got.MissingDocuments > 0 && len(got.Sources) > 0 {
 		warn(a.T("%d dokumen belum sampai ke server cadangan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
-			"%d documents had not reached a backup peer, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.Lacking)
+			"%d documents had not reached a backup peer, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.MissingDocuments)
 	}
 	a.Tell("%s", a.T("Server menanyakan catatan antarbalai dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
 		"The node first asks the ledger what became of its cases before it edits them."))
-	if got.Lacking > 0 && len(got.Sources) > 0 {
+	if got.MissingDocuments > 0 && len(got.Sources) > 0 {
 		a.Tell(a.T("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
 			"All other work until %s is back. Ask the staff what they wrote after that."), a.Time(got.Until))
 		return
@@ -259,7 +284,7 @@ func (a Commands) tellRestored(got peerbackup.Restored) {
 		warn(a.T("Server cadangan punya data sampai %s, yang tidak ada di berkas ini. Untuk mengambilnya, jalankan serasi restore di terminal sebelum ada yang bekerja di sini. Bila tidak, kepala balai mengabaikannya: serasi keeper give-up. Sementara itu pendaftaran, surat, dan rujukan menunggu.",
 			"The backup peers have work until %s, which this file lacks. To get it, run serasi restore at a terminal before anybody works here. Otherwise the head gives it up: serasi keeper give-up. Registering, letters and offers wait meanwhile."), a.Time(got.Newer))
 	}
-	if !got.Heard {
+	if !got.HasRevocations {
 		accountcmd.New(a.App).RemindOfLostTime()
 		return
 	}
@@ -267,8 +292,8 @@ func (a Commands) tellRestored(got peerbackup.Restored) {
 		"The erasures, withdrawn consents, changes of confidentiality and ended access since this file are repeated when the node starts."))
 }
 
-func (a Commands) tellOfSetAside(got peerbackup.Restored) {
-	for _, former := range got.SetAside {
+func (a Commands) tellOfSetAside(got restore.Result) {
+	for _, former := range got.FormerFolders {
 		if former.Kept > 0 {
 			a.Tell(a.T("Catatan baru dari %s yang diambil alih server saat dinyalakan: paling banyak %d.",
 				"New entries of %s that the node takes over when it starts: up to %d."), former.Name, former.Kept)
@@ -283,14 +308,14 @@ func (a Commands) tellOfSetAside(got peerbackup.Restored) {
 	}
 }
 
-// takeInFormerFolders only warns of a failure, because the node is restored all the same.
-func (a Commands) takeInFormerFolders(got peerbackup.Restored) {
+// tellWhereFormerFoldersAre only warns of a failure, because the node is restored all the same.
+func (a Commands) tellWhereFormerFoldersAre(got restore.Result) {
 	home := a.Path(datadir.SetAsideFolder)
-	if err := datadir.TakeInFormerFolders(a.Dir); err != nil {
+	if got.NotMovedIn != nil {
 		words := a.T("Sebuah folder lama tidak dapat dipindahkan ke %s, jadi server tidak dapat memusnahkannya: %v",
 			"A former folder cannot be moved to %s, so the node cannot destroy it: %v")
-		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(words, home, err)))
-	} else if len(got.SetAside) > 0 {
+		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(words, home, got.NotMovedIn)))
+	} else if len(got.FormerFolders) > 0 {
 		a.Tell(a.T("Folder lama kini ada di %s. Sesudah sebuah cadangan teruji, kepala balai mendapat tugas untuk memusnahkannya.",
 			"The former folder is now in %s. Once a backup is tested, the head gets a task to destroy it."), home)
 	}
@@ -324,7 +349,7 @@ func (a Commands) tellStandIn(s member.StandInState) {
 }
 
 // tellOfKeys says when a node that came back from a file needs an invitation.
-func (a Commands) tellOfKeys(got peerbackup.Restored) {
+func (a Commands) tellOfKeys(got restore.Result) {
 	var warning string
 	switch {
 	case got.KeysRefused:
@@ -344,7 +369,7 @@ func (a Commands) tellOfKeys(got peerbackup.Restored) {
 }
 
 // tellIfAlone is for a restore without a terminal, which cannot ask whether anybody has joined since.
-func (a Commands) tellIfAlone(got peerbackup.Restored) {
+func (a Commands) tellIfAlone(got restore.Result) {
 	facts := restoreplan.Facts{Backup: &restoreplan.Backup{Members: got.Members}}
 	if !a.IsStep && restoreplan.Choose(facts).Case == restoreplan.LoneBalai {
 		a.Tell("%s %s", a.Paint(terminal.Amber, a.T(

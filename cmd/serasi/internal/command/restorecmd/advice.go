@@ -11,8 +11,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/localnode"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/node/cluster/health"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // Outlook is the plan of serasi restore as far as it needs no question. checkup is nil for a node that does not run.

@@ -11,8 +11,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/terminal"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/node/cluster/officer"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // answer takes the answer to a question from the command line, or else from the person who is there.

@@ -17,14 +17,13 @@ import (
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/officer"
-	"serasi/node/server/backup/repair"
-	"serasi/node/server/datadir"
 	"serasi/node/server/member"
 	"serasi/node/server/monitor"
+	"serasi/node/server/restore"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // look renews the facts that the folder and the node give.
@@ -95,8 +94,7 @@ func (g *guide) readCheckup(ctx context.Context) error {
 
 // lookAtStopped adds what a folder shows whose node does not answer.
 func lookAtStopped(a *cli.App, f *restoreplan.Facts) {
-	requests, _ := filepath.Glob(filepath.Join(a.Dir, datadir.RestoreFolder, "application-*")) // the pattern is well formed
-	f.HasRequest = len(requests) > 0
+	f.HasRequest = restore.HasApplication(a.Dir)
 	now, err := nodeconfig.Load(a, a.Cmd)
 	if err != nil || f.Folder == restoreplan.Empty { // a step says what is wrong with the settings
 		return
@@ -168,7 +166,7 @@ func (g *guide) takeBackup(ctx context.Context, path string) (err error) {
 	}
 	cfg, _ := now.NodeConfig(g.App) // a new node has no root key yet, and this needs none
 	g.Tell("%s", g.T("Memeriksa cadangan, dan menanyai balai lain.", "Checking the backup, and asking the other balai."))
-	found, err := repair.Inspect(ctx, cfg, path, g.Recovery)
+	found, err := restore.Inspect(ctx, cfg, path, g.Recovery)
 	if err != nil {
 		g.Recovery = "" // it may be the sheet that is wrong
 		return err

@@ -17,11 +17,11 @@ import (
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/localnode"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/membership"
-	"serasi/node/server/backup/repair"
+	"serasi/node/server/restore"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // Given are the files that the command line names. Each may be empty.
@@ -38,7 +38,7 @@ type guide struct {
 	facts restoreplan.Facts
 
 	backup     string
-	inspected  repair.Inspected
+	inspected  restore.Inspected
 	invitation membership.Invitation
 	officers   []string
 	peer       string // the backup peer whose copy is to count

@@ -10,7 +10,7 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // scriptFlags answer what the guide would ask a person.

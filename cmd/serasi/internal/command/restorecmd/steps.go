@@ -15,12 +15,12 @@ import (
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/cluster/membership"
 	"serasi/node/cluster/officer"
 	"serasi/node/server/datadir"
 	"serasi/node/server/monitor"
+	"serasi/node/server/restore/restoreplan"
 	"serasi/node/server/settings"
 )
 

@@ -7,10 +7,10 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/format"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/node/cluster/officer"
-	"serasi/node/server/backup/repair"
 	"serasi/node/server/datadir"
+	"serasi/node/server/restore/repair"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // CaseWords say what has happened to the balai.

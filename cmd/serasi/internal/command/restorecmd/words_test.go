@@ -6,7 +6,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
-	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/node/server/restore/restoreplan"
 )
 
 func TestAFailedFetchIsRepeatedWithTheChosenBackupPeer(t *testing.T) {

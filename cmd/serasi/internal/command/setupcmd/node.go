@@ -13,9 +13,9 @@ import (
 	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/command/restorecmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/server/datadir"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // ensureNode makes the node if the folder holds none, and sees that it runs with the settings that were typed.

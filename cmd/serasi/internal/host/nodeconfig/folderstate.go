@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"serasi/cmd/serasi/internal/cli"
-	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/node/server/datadir"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // FolderState says what the data folder holds. It needs no key, and so never finds the folder locked.

@@ -19,7 +19,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/node/server/restore/restoreplan"
 )
 
 // Unit is the service of the package's node.

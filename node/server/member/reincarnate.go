@@ -7,10 +7,8 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 
-	"serasi/federation/rpc"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/handoff"
@@ -33,65 +31,29 @@ func (m *Member) RememberMembers(ctx context.Context) error {
 	return m.folder.ChangeIdentity(ctx, func(id *datadir.Identity) { id.Introduced = storedPeers(activePeers(members)) })
 }
 
-// Restore builds a node in an empty folder from a backup, with the recovery
-// identity that opens it. The node comes back as a new incarnation: it runs
-// under a new raft id and a new sealing key, is no voter, and edits nothing that
-// the ledger knows until it has asked the ledger what became of its cases.
-// Everything it had is kept; what was written after the backup is not in it.
-//
-// The federation takes a node back by its signing key. If the officers have
-// revoked that, or another took its place after the backup, the node needs an
-// invitation, draws new keys and asks to be admitted again; else invitation is
-// empty.
-func Restore(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery, invitation string) (_ SetupResult, err error) {
-	if err := cfg.Check(); err != nil {
-		return SetupResult{}, err
-	}
-	f, err := datadir.Restore(ctx, cfg, backup, recovery)
-	if err != nil {
-		return SetupResult{}, err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	return reincarnate(ctx, f, f.ID, nil, invitation)
-}
-
-// Move restores a node for another federation, which has invited the balai. Without a backup it moves the node that
-// was restored into the folder, and has found no member with a ledger.
-func Move(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery, invitation string) (_ SetupResult, err error) {
-	inv, err := ParseInvitation(invitation)
+// Move takes a restored node that has found no member with a ledger to another federation, which has invited the balai.
+func Move(ctx context.Context, cfg datadir.Config, invitation string) (SetupResult, error) {
+	_, err := ParseInvitation(invitation)
 	if err = errors.Join(err, cfg.Check()); err != nil {
 		return SetupResult{}, err
 	}
-	if backup == nil {
-		return datadir.Use(cfg, func(f *datadir.Folder) (SetupResult, error) {
-			if err := leaveFederation(ctx, f); err != nil {
-				return SetupResult{}, err
-			}
-			return moveTo(ctx, f, inv, invitation)
-		})
-	}
-	f, err := datadir.Restore(ctx, cfg, backup, recovery)
+	return datadir.Use(cfg, func(f *datadir.Folder) (SetupResult, error) {
+		if err := leaveFederation(ctx, f); err != nil {
+			return SetupResult{}, err
+		}
+		return MoveTo(ctx, f, invitation)
+	})
+}
+
+// MoveTo asks another federation to admit a folder that has no ledger.
+func MoveTo(ctx context.Context, f *datadir.Folder, invitation string) (SetupResult, error) {
+	inv, err := ParseInvitation(invitation)
 	if err != nil {
 		return SetupResult{}, err
 	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	return moveTo(ctx, f, inv, invitation)
-}
-
-func moveTo(ctx context.Context, f *datadir.Folder, inv rpc.Invitation, invitation string) (SetupResult, error) {
 	id := f.ID
 	id.Federation = inv.Federation
 	return reincarnate(ctx, f, id, nil, invitation)
-}
-
-// initFromBackup founds a new federation with what a backup holds.
-func initFromBackup(ctx context.Context, cfg datadir.Config, founding Founding) (_ SetupResult, err error) {
-	f, err := datadir.Restore(ctx, cfg, founding.Backup, founding.Recovery)
-	if err != nil {
-		return SetupResult{}, err
-	}
-	defer func() { err = errors.Join(err, f.Close()) }()
-	return foundAgain(ctx, f, founding)
 }
 
 // foundRestored founds a new federation with a folder that was restored already, and has found no member with a ledger.
@@ -104,7 +66,7 @@ func foundRestored(ctx context.Context, f *datadir.Folder, founding Founding) (S
 	if err := leaveFederation(ctx, f); err != nil {
 		return SetupResult{}, err
 	}
-	made, err := foundAgain(ctx, f, founding)
+	made, err := FoundAgain(ctx, f, founding)
 	if err != nil {
 		return made, err
 	}
@@ -140,8 +102,13 @@ func leaveFederation(ctx context.Context, f *datadir.Folder) error {
 	return replication.Wipe(f.Config.Dir)
 }
 
-// foundAgain keeps the balai's signing key, because people check its letters with it.
-func foundAgain(ctx context.Context, f *datadir.Folder, founding Founding) (SetupResult, error) {
+// FoundAgain founds a new federation with a folder that has no ledger. It keeps the balai's signing key, because people
+// check its letters with it.
+func FoundAgain(ctx context.Context, f *datadir.Folder, founding Founding) (SetupResult, error) {
+	founding.FromBackup = true
+	if err := founding.Check(); err != nil {
+		return SetupResult{}, err
+	}
 	id := f.ID
 	_, _ = rand.Read(id.Raft[:])
 	id.Incarnation++
@@ -150,7 +117,7 @@ func foundAgain(ctx context.Context, f *datadir.Folder, founding Founding) (Setu
 	if err := foundLedger(ctx, f, &id, founding); err != nil {
 		return SetupResult{}, err
 	}
-	made := SetupResult{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise, Review: ReviewLinks(f)}
+	made := SetupResult{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise}
 	return made, saveIdentity(ctx, f, id)
 }
 
@@ -181,7 +148,7 @@ func reincarnate(
 	if err != nil {
 		return made, err
 	}
-	made.Code, made.Federation, made.Review = string(id.Code), id.Federation.String(), ReviewLinks(f)
+	made.Code, made.Federation = string(id.Code), id.Federation.String()
 	id.Incarnation++
 	if len(known) > 0 {
 		id.Introduced = known

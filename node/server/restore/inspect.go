@@ -1,4 +1,4 @@
-package repair
+package restore
 
 import (
 	"context"
@@ -59,7 +59,13 @@ func (found *Inspected) askMembers(ctx context.Context, f *datadir.Folder) (err 
 		found.Members = append(found.Members, Acquaintance{Code: m.Code, Phone: phones[domain.BalaiCode(m.Code)], HasLedger: m.Event > 0})
 		hasAnswer = hasAnswer || m.Answers
 	}
-	found.Newer, found.SilentPeer, err = peerbackup.BeyondFile(ctx, line, f)
+	answers := peerbackup.Ask(ctx, line, line.Members)
 	found.KeysRefused = !hasAnswer && line.Refused()
+	silent, err := answers.SilentPeers(f)
+	if err != nil {
+		return err
+	}
+	found.SilentPeer = len(silent) > 0
+	found.Newer, err = answers.Beyond(f)
 	return err
 }

@@ -1,4 +1,4 @@
-package member_test
+package restore_test
 
 import (
 	"bytes"
@@ -13,6 +13,7 @@ import (
 	"serasi/node/platform/store"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
+	"serasi/node/server/restore"
 	"serasi/replication"
 )
 
@@ -52,16 +53,18 @@ func TestACommandOpensItsFolderOnce(t *testing.T) {
 	check("backup", err, nil)
 
 	cfg = newConfig()
-	_, err = member.Restore(ctx, cfg, bytes.NewReader(backup.Bytes()), recovery, "")
+	restored, err := restore.Run(ctx, cfg, restore.Request{File: bytes.NewReader(backup.Bytes()), RecoveryKey: recovery})
 	check("restore", err, nil)
+	if err := restored.Finish(); err != nil {
+		t.Fatal(err)
+	}
 	_, err = member.Rejoin(ctx, cfg, "")
 	check("rejoin", err, nil)
 
-	founding.Backup, founding.Recovery = bytes.NewReader(backup.Bytes()), recovery
-	_, err = member.Init(ctx, newConfig(), founding)
+	_, err = restore.Run(ctx, newConfig(), restore.Request{File: bytes.NewReader(backup.Bytes()), RecoveryKey: recovery, Founding: &founding})
 	check("init from a backup", err, nil)
 
-	// The invitation is for another balai, so Move stops just before it would dial.
+	// The invitation is for another balai, so the restore stops just before it would dial.
 	invitation, err := rpc.Invitation{
 		Federation: [32]byte{1},
 		Inviter:    "MGL",
@@ -73,6 +76,6 @@ func TestACommandOpensItsFolderOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = member.Move(ctx, newConfig(), &backup, recovery, invitation)
+	_, err = restore.Run(ctx, newConfig(), restore.Request{File: &backup, RecoveryKey: recovery, InvitationToAnother: invitation})
 	check("move", err, domain.Invalid)
 }

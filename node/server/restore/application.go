@@ -1,8 +1,10 @@
-package peerbackup
+package restore
 
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"io/fs"
@@ -54,7 +56,8 @@ type application struct {
 func applicationFor(cfg datadir.Config, recovery, invitation string) (*application, error) {
 	invitation = strings.TrimSpace(invitation)
 	progress := filepath.Join(cfg.Dir, datadir.RestoreFolder)
-	a := &application{cfg: cfg, recovery: recovery, dir: filepath.Join(progress, applicationPrefix+nameOf([]byte(invitation)).String())}
+	digest := sha256.Sum256([]byte(invitation))
+	a := &application{cfg: cfg, recovery: recovery, dir: filepath.Join(progress, applicationPrefix+hex.EncodeToString(digest[:16]))}
 	err := a.load()
 	if !errors.Is(err, fs.ErrNotExist) {
 		return a, err
@@ -83,9 +86,27 @@ func latestApplication(cfg datadir.Config, recovery string) *application {
 	if len(all) == 0 {
 		return nil
 	}
-	return slices.MaxFunc(all, func(a, b *application) int {
-		return cmp.Or(cmp.Compare(flag(a.Filed), flag(b.Filed)), a.saved.Compare(b.saved))
-	})
+	isFiled := func(a *application) bool { return a.Filed }
+	if slices.ContainsFunc(all, isFiled) {
+		all = slices.DeleteFunc(all, func(a *application) bool { return !isFiled(a) })
+	}
+	return slices.MaxFunc(all, func(a, b *application) int { return a.saved.Compare(b.saved) })
+}
+
+// HasApplication reports whether an interrupted restore into the data folder dir has saved new keys.
+func HasApplication(dir string) bool {
+	saved, _ := filepath.Glob(filepath.Join(dir, datadir.RestoreFolder, applicationPrefix+"*")) // the pattern is well formed
+	return len(saved) > 0
+}
+
+func (a *application) status() keysStatus {
+	switch {
+	case a.ID.Admitted:
+		return keysApproved
+	case a.Filed:
+		return keysFiled
+	}
+	return keysDrawn
 }
 
 func (a *application) load() error {
@@ -163,57 +184,30 @@ func (a *application) save() error {
 	return durable.SyncDir(filepath.Dir(a.dir))
 }
 
-// file asks for admission, with the keys on the disk.
-func (a *application) file(ctx context.Context, line *member.Caller, r Restoring) (member.SetupResult, error) {
+// file asks the inviter for admission. It saves the keys first, because the officers may approve them even if the answer is lost.
+func (a *application) file(ctx context.Context, caller *member.Caller, report func(Event)) (member.SetupResult, error) {
 	if err := a.save(); err != nil {
 		return member.SetupResult{}, err
 	}
-	made, err := a.File(ctx, line, r.StandingIn)
+	made, err := a.File(ctx, caller, func(state member.StandInState) { report(AwaitingCalls{state}) })
 	if err != nil {
 		return made, err
 	}
 	return made, a.save()
 }
 
-// admit returns when the officers have approved. If they did so at an earlier try, it needs no inviter.
-func (a *application) admit(ctx context.Context, line *member.Caller, r Restoring) error {
+// awaitApproval returns when the officers have approved. If they did so at an earlier try, it needs no inviter.
+func (a *application) awaitApproval(ctx context.Context, caller *member.Caller, report func(Event)) error {
 	if !a.ID.Admitted {
-		made, err := a.file(ctx, line, r)
+		made, err := a.file(ctx, caller, report)
 		if err != nil {
 			return err
 		}
-		if r.Waiting != nil {
-			r.Waiting(made.Fingerprint)
-		}
+		report(AwaitingOfficers{made.Fingerprint})
 	}
-	line.Hindered = r.Hindered
-	if err := a.AwaitApproval(ctx, line); err != nil {
+	caller.Hindered = func(cause error) { report(AwaitingMajority{cause}) }
+	if err := a.AwaitApproval(ctx, caller); err != nil {
 		return err
 	}
 	return a.save()
-}
-
-// comeBackPending makes f a node that waits for the officers when it runs. Local work is possible meanwhile.
-func (a *application) comeBackPending(ctx context.Context, f *datadir.Folder, r Restoring) (member.SetupResult, error) {
-	if a.saved.IsZero() && !a.Filed {
-		a.ID.Advertise = cmp.Or(a.cfg.Advertise, f.ID.Advertise)
-	}
-	var filed member.SetupResult
-	if !a.Filed {
-		line, err := a.Call(a.cfg)
-		if err != nil {
-			return filed, err
-		}
-		filed, err = a.file(ctx, line, r)
-		if err := errors.Join(err, line.Close()); err != nil {
-			return filed, err
-		}
-	}
-	made, err := a.ComeBack(ctx, f)
-	if err != nil {
-		return made, err
-	}
-	made.Way, made.Address = filed.Way, filed.Address
-	made.Fingerprint, err = a.Fingerprint()
-	return made, err
 }

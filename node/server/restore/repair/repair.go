@@ -1,5 +1,4 @@
 // Package repair restores the damaged database of a stopped node from the newest good source on its own disk.
-// It also inspects a backup before a restore.
 //
 // If the database opens, only its gaps are filled, and all later work stays. Otherwise it is replaced. The ledger
 // and the node's keys stay either way, so no federation officer is needed.
