@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/hex"
+	"slices"
 	"strings"
 
 	"serasi/node/cluster/membership"
@@ -86,7 +87,7 @@ func (m *Member) Sign(
 	default:
 		return membership.Decision{}, refusal(res.Refused)
 	}
-	return m.carryOut(ctx, x)
+	return m.carryOut(ctx, x, a)
 }
 
 var errNoOfficer = domain.JoinFieldErrors(domain.FieldError{
@@ -107,8 +108,11 @@ func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
 	return a, nil
 }
 
-// carryOut proposes what officers have decided, if enough of them have.
-func (m *Member) carryOut(ctx context.Context, was motion) (membership.Decision, error) {
+var errSignatureNotSeen = domain.Unavailable.Because(
+	"the federation has the signature, but this node's copy of the ledger is late: send the same signature again")
+
+// carryOut proposes what officers have decided, if enough of them have. The ledger has just taken the signature signed.
+func (m *Member) carryOut(ctx context.Context, was motion, signed ledger.Approval) (membership.Decision, error) {
 	x, err := m.prepare(ctx, was.matter)
 	if err != nil {
 		if m.isOpen(was.Motion) {
@@ -118,6 +122,11 @@ func (m *Member) carryOut(ctx context.Context, was motion) (membership.Decision,
 	}
 	if x.Motion != was.Motion { // another node was quicker
 		return m.decision(was, true)
+	}
+	// A copy that lacks this signature may lack others too. Its count would say that more are needed when none is,
+	// and then nobody would carry the motion out.
+	if !slices.ContainsFunc(x.have, func(a ledger.Approval) bool { return a.Officer == signed.Officer }) {
+		return membership.Decision{}, errSignatureNotSeen
 	}
 	if len(x.have) < x.need {
 		return m.decision(x, false)

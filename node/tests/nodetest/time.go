@@ -28,6 +28,24 @@ func (c *Cluster) DecideMatter(through *Balai, m membership.Matter) {
 	var motion membership.Motion
 	through.Must("admin", http.MethodPost, "/motions", m, &motion)
 	c.ordered(m.Act, func() error {
-		return through.Do("admin", http.MethodPost, "/motions/signatures", through.merge(m, map[string]any{"signature": c.signature(motion)}), nil)
+		decision, err := c.sendSignature(through, m, motion)
+		if err == nil && !decision.Done {
+			c.T.Fatalf("%s is not carried out: it has %d of %d signatures", m.Act, decision.Have, decision.Need)
+		}
+		return err
 	})
+}
+
+// SignMatter sends the officer's signature once, and returns the node's answer.
+func (c *Cluster) SignMatter(through *Balai, m membership.Matter) (membership.Decision, error) {
+	c.T.Helper()
+	var motion membership.Motion
+	through.Must("admin", http.MethodPost, "/motions", m, &motion)
+	return c.sendSignature(through, m, motion)
+}
+
+func (c *Cluster) sendSignature(through *Balai, m membership.Matter, motion membership.Motion) (d membership.Decision, err error) {
+	signed := through.merge(m, map[string]any{"signature": c.signature(motion)})
+	err = through.Do("admin", http.MethodPost, "/motions/signatures", signed, &d)
+	return d, err
 }
