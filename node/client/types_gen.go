@@ -3303,6 +3303,7 @@ type Handoff struct {
 	Documents    *DocumentProgress `json:"documents,omitempty"`   // Absent if no documents follow the record singly
 	Outage       Outage            `json:"outage,omitzero"`       // Why it cannot go on now, and whom to phone
 	Checking     bool              `json:"checking,omitempty"`    // The node was restored or has just started, so the stage may be out of date
+	Resend       Resend            `json:"resend,omitzero"`       // Present while one balai cannot read a summary or message, because it has lost its disk
 	NoDeparture  bool              `json:"noDeparture,omitempty"` // Of an accepted transfer: the sender has recorded no departure, or has taken it back
 	Notes        []HandoffNote     `json:"notes,omitempty"`       // What the two ends told each other outside the ledger
 	MayNote      []string          `json:"mayNote,omitempty"`     // Kinds of notes that you may write now
@@ -5565,7 +5566,7 @@ type OpenHandoff struct {
 	Stage     string    `json:"stage"`
 	Created   time.Time `json:"created"`
 	Age       int64     `json:"age"`   // Seconds since it was created
-	Cause     string    `json:"cause"` // That of outage, or checking, trouble, undecided, sending, file, unread, their-turn, our-turn
+	Cause     string    `json:"cause"` // That of outage, or checking, trouble, undecided, resend, unreadable, sending, file, unread, their-turn, our-turn
 	Outage    Outage    `json:"outage,omitzero"`
 }
 
@@ -6991,6 +6992,12 @@ type RequestOrigin struct {
 type RequestPassing struct {
 	Bidang string `json:"bidang,omitempty"`
 	To     string `json:"to"`
+}
+
+// Resend is the schema Resend of the OpenAPI document.
+type Resend struct {
+	Incoming string `json:"incoming,omitempty"` // Of what the other balai wrote: waiting or failed
+	Outgoing string `json:"outgoing,omitempty"` // Of what this balai wrote: waiting or failed
 }
 
 // Resident is the schema Resident of the OpenAPI document.

@@ -20,14 +20,16 @@ const (
 
 // The other causes.
 const (
-	CauseChecking  Cause = "checking"  // this node has yet to compare the handoff with the ledger
-	CauseTrouble   Cause = "trouble"   // this node could not carry out a step
-	CauseUndecided Cause = "undecided" // the head must send or drop a step that came from a backup
-	CauseSending   Cause = "sending"
-	CauseFile      Cause = "file" // the case file is on its way here
-	CauseUnread    Cause = "unread"
-	CauseTheirTurn Cause = "their-turn"
-	CauseOurTurn   Cause = "our-turn"
+	CauseChecking   Cause = "checking"  // this node has yet to compare the handoff with the ledger
+	CauseTrouble    Cause = "trouble"   // this node could not carry out a step
+	CauseUndecided  Cause = "undecided" // the head must send or drop a step that came from a backup
+	CauseSending    Cause = "sending"
+	CauseFile       Cause = "file"       // the case file is on its way here
+	CauseResend     Cause = "resend"     // a summary or message is being sent again after a restore
+	CauseUnreadable Cause = "unreadable" // it cannot be sent again, and the offer is not answered yet
+	CauseUnread     Cause = "unread"
+	CauseTheirTurn  Cause = "their-turn"
+	CauseOurTurn    Cause = "our-turn"
 )
 
 // An Outage is why nothing reaches another balai now. The zero value means that none is known.
@@ -47,7 +49,7 @@ type OpenHandoff struct {
 	Stage     string           `json:"stage"`
 	Created   time.Time        `json:"created"`
 	Age       int64            `json:"age" doc:"Seconds since it was created"`
-	Cause     Cause            `json:"cause" doc:"That of outage, or checking, trouble, undecided, sending, file, unread, their-turn, our-turn"`
+	Cause     Cause            `json:"cause" doc:"That of outage, or checking, trouble, undecided, resend, unreadable, sending, file, unread, their-turn, our-turn"`
 	Outage    Outage           `json:"outage,omitzero"`
 }
 

@@ -85,6 +85,8 @@ type Handoff struct {
 	Outage    Outage            `json:"outage,omitzero" doc:"Why it cannot go on now, and whom to phone"`
 	Checking  bool              `json:"checking,omitempty" doc:"The node was restored or has just started, so the stage may be out of date"`
 
+	Resend Resend `json:"resend,omitzero" doc:"Present while one balai cannot read a summary or message, because it has lost its disk"`
+
 	NoDeparture bool `json:"noDeparture,omitempty" doc:"Of an accepted transfer: the sender has recorded no departure, or has taken it back"`
 
 	Notes        []HandoffNote `json:"notes,omitempty" doc:"What the two ends told each other outside the ledger"`

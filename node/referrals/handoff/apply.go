@@ -108,6 +108,9 @@ func (svc *Service) applyHandoffEvent(tx domain.Tx, event pulledEvent, ownMessag
 	if err := svc.storeMessage(tx, rec, event, ownMessage); err != nil {
 		return err
 	}
+	if err := svc.askForUnreadable(tx, &rec, event); err != nil {
+		return err
+	}
 	// A transfer or referral that was withdrawn as a mistake must not count in the monthly statistics.
 	if event.Act == ledger.Withdraw && rec.WasSentInError() {
 		if err := record.UncountOffer(tx, rec, svc.cfg.Zone); err != nil {
@@ -320,7 +323,7 @@ func (svc *Service) thawCase(tx domain.Tx, rec *record.Record) error {
 // When the transfer ends, the case becomes editable here if the person was received, and otherwise stays the sending balai's.
 func (svc *Service) applyAtDestination(tx domain.Tx, rec *record.Record, event pulledEvent) error {
 	if event.Act == ledger.Offer {
-		return svc.confirmDelivery(tx, *rec, event.handoff)
+		return svc.outbox.ConfirmDelivery(tx, *rec)
 	}
 	if isBookkeeping(event.Act) || rec.Kind != referral.Transfer {
 		return nil
@@ -341,15 +344,6 @@ func (svc *Service) applyAtDestination(tx domain.Tx, rec *record.Record, event p
 		return svc.endAtDestination(tx, rec)
 	}
 	return nil
-}
-
-// confirmDelivery queues the ledger command that tells the sending balai that its offer of a case has reached this node.
-// None is needed if the ledger already has one, or if the transfer or referral has ended.
-func (svc *Service) confirmDelivery(tx domain.Tx, rec record.Record, inLedger ledger.Handoff) error {
-	if inLedger.Delivered != 0 || inLedger.Stage.Ended() {
-		return nil
-	}
-	return svc.outbox.QueueReceipt(tx, rec, ledger.Deliver)
 }
 
 // takeOverCase makes a case editable at the receiving balai, after the ledger has committed its transfer as completed.

@@ -20,7 +20,7 @@ func FuzzFamilyOfAnOffer(f *testing.F) {
 		if json.Unmarshal([]byte(text), &offer) != nil {
 			return
 		}
-		for i, m := range clipSummary(offer.FromWords()).Household {
+		for i, m := range offer.ClippedSummary().Household {
 			if i >= referral.MaxHousehold || len(m.Sex) > 1 || len(m.AgeBand) > 5 {
 				t.Errorf("member %d is kept: %+v", i, m)
 			}

@@ -18,7 +18,7 @@ import (
 )
 
 func (b *balai) newCourier(s domain.Store) *peerqueue.Courier {
-	post, err := peerqueue.New(peerqueue.Config{
+	cfg := peerqueue.Config{
 		Self:    b.code,
 		Store:   s,
 		Members: func() []domain.BalaiCode { return slices.Collect(maps.Keys(b.balai)) },
@@ -29,7 +29,11 @@ func (b *balai) newCourier(s domain.Store) *peerqueue.Courier {
 		},
 		Send:     b.carry,
 		Releases: b.supportOf,
-	})
+	}
+	if b.hasLiveCouriers {
+		b.makeLive(&cfg)
+	}
+	post, err := peerqueue.New(cfg)
 	b.wantError(err, nil)
 	return post
 }

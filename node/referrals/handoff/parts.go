@@ -26,6 +26,7 @@ import (
 	"serasi/node/referrals/handoff/internal/steps/groups"
 	"serasi/node/referrals/handoff/internal/steps/notes"
 	"serasi/node/referrals/handoff/internal/steps/protective"
+	"serasi/node/referrals/handoff/internal/steps/resend"
 	"serasi/node/referrals/handoff/internal/views"
 )
 
@@ -88,6 +89,10 @@ func (svc *Service) connect() {
 	svc.families = families.New(families.Config{
 		WithoutNames: withoutNames,
 		Base:         cfg.Base, Cases: cfg.Cases, Records: svc.records, Replica: svc.replica, Permissions: svc.permissions,
+	})
+	svc.resends = resend.New(resend.Config{
+		Base: cfg.Base, Courier: cfg.Courier, KeepSealed: cfg.KeepSealed, Records: svc.records, Replica: svc.replica,
+		Disclosure: svc.disclosure, Outbox: svc.outbox, Families: svc.families,
 	})
 	svc.obstacles = obstacles.New(obstacles.Config{
 		Base: cfg.Base, Cases: cfg.Cases, HoldsNoCases: cfg.HoldsNoCases, Releases: cfg.Releases, Records: svc.records, Replica: svc.replica,

@@ -131,6 +131,8 @@ type pulledEvent struct {
 	messageDigest ledger.Hash
 	// isUnreadable is true if the event has a payload that could not be decrypted.
 	isUnreadable bool
+	// isPayloadDeleted is true if the event had a payload, which the ledger has deleted since the transfer or referral ended.
+	isPayloadDeleted bool
 
 	// foundCase is the local case that the event is about, if no stored transfer leads to it and findCases had to search for it.
 	foundCase domain.CaseID
@@ -204,6 +206,7 @@ func (svc *Service) relevantEvents(batch []ledger.Event) ([]pulledEvent, error) 
 			isFromOtherEnd := event.Subject.Kind == ledger.OfHandoff && event.Actor != self
 			if isFromOtherEnd && !event.command.Payload.IsZero() {
 				event.payload = view.Payload(event.handoff.ID, event.N)
+				event.isPayloadDeleted = len(event.payload) == 0
 			}
 			relevant = append(relevant, event)
 		}
@@ -253,7 +256,7 @@ func (event pulledEvent) concerns(balai ledger.NodeID) bool {
 }
 
 // openPayload decrypts the case summary or message that the other balai sent with an event. If that fails, for example because the key
-// was lost with a disk, the event is still applied, and staff see a placeholder in place of the text.
+// was lost with a disk, the event is still applied, and staff see a placeholder until the text has been sent again.
 func (svc *Service) openPayload(keys envelope.Keyring, event *pulledEvent) {
 	if len(event.payload) == 0 {
 		return

@@ -175,6 +175,9 @@ func TestDestinationFetchesAgainAfterARestore(t *testing.T) {
 		if got.Summary != nil {
 			t.Error("a summary sealed to a lost key was opened")
 		}
+		w.wantError(srk.post.Deliver(t.Context()), nil)
+		w.wantError(mgl.post.Deliver(t.Context()), nil)
+		checkOfferSummary(t, srk.get(h))
 		w.settled()
 	})
 }

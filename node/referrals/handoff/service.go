@@ -30,6 +30,7 @@ import (
 	"serasi/node/referrals/handoff/internal/steps/groups"
 	"serasi/node/referrals/handoff/internal/steps/notes"
 	"serasi/node/referrals/handoff/internal/steps/protective"
+	"serasi/node/referrals/handoff/internal/steps/resend"
 	"serasi/node/referrals/handoff/internal/views"
 )
 
@@ -51,6 +52,7 @@ type Service struct {
 	changes     *changes.Service
 	aligner     *reconcile.Aligner
 	families    *families.Service
+	resends     *resend.Service
 	obstacles   *obstacles.Checker
 	drafts      *drafts.Service
 	steps       *steps.Service
@@ -179,11 +181,12 @@ func (svc *Service) KeepHouse(ctx context.Context) error {
 	silenceErr := svc.saveSilence(ctx)
 	dropErr := svc.dropExpired(ctx)
 	destroyErr := svc.sealKeys.DestroyOldKeys(ctx)
+	resendErr := svc.resends.AskOverdue(ctx)
 	var readdressErr error
 	if svc.replica.Writable() == nil {
 		// Remind other balai to fetch the entries that staff wrote here for cases that have since left. pullLoop does that only after a
 		// new ledger event, which may be a day away, and a delivered reminder does not prove that they were fetched.
 		readdressErr = svc.changes.ReaddressLate(ctx)
 	}
-	return errors.Join(rotateErr, anchorErr, silenceErr, dropErr, destroyErr, readdressErr)
+	return errors.Join(rotateErr, anchorErr, silenceErr, dropErr, destroyErr, resendErr, readdressErr)
 }

@@ -63,6 +63,8 @@ type world struct {
 	noChanges atomic.Bool // calls for changes fail, so that a test can count the others
 	releases  sync.Map    // the peer.Support of the members that do not have the default
 
+	hasLiveCouriers bool // see newLiveWorld
+
 	t     *testing.T
 	fed   ledger.Hash
 	balai map[domain.BalaiCode]*balai
@@ -88,6 +90,8 @@ type balai struct {
 	configure func(*handoff.Config) // changes the next start, if not nil
 	paused    bool                  // the next start runs nothing in the background
 	sending   func()                // is called while a message is on its way, if not nil
+
+	resendAnswer atomic.Value // a domain.ErrorKind with which a live courier refuses the messages of package resend
 
 	code     domain.BalaiCode
 	sign     ed25519.PrivateKey
@@ -510,7 +514,11 @@ func (b *balai) start() {
 	var running sync.WaitGroup
 	if !b.paused {
 		running.Go(func() { service.Run(ctx) })
-		running.Go(func() { deliverLate(ctx, post) })
+		if b.hasLiveCouriers {
+			running.Go(func() { post.Run(ctx) })
+		} else {
+			running.Go(func() { deliverLate(ctx, post) })
+		}
 	}
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait() })
 	b.t.Cleanup(b.stop)

@@ -133,4 +133,4 @@ func (m MergerRows) mayStay(name movingRow, row json.RawMessage, successor *Bala
 }
 
 // fileWays are those in which a balai that the ledger lists, or a tracing contact, gets something.
-var fileWays = []string{feature.TheFile, "notes", "marks", "contact"}
+var fileWays = []string{feature.TheFile, "notes", "marks", "resends", "contact"}

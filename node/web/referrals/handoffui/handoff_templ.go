@@ -41,7 +41,7 @@ func stepBody(v *pageRequest, f *ui.Form, h referral.Handoff, s stepLink) templ.
 			return templ_7745c5c3_Err
 		}
 		if s.Act == "answer" && len(h.Talk) > 0 {
-			templ_7745c5c3_Err = ui.Text(h.Talk[len(h.Talk)-1].Text).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Text(v.remarkText(h, h.Talk[len(h.Talk)-1])).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

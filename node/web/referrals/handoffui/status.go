@@ -263,7 +263,7 @@ func needsCall(h handoffView) bool {
 func (v *pageRequest) answerAdvice(h handoffView) string {
 	if h.Box == referral.Out {
 		isUnread := h.Stage == "offered" && h.Ticks.Read.IsZero() && h.Ticks.Answered.IsZero()
-		return v.WordsIf(isUnread, "status.unread")
+		return v.WordsIf(isUnread && h.Resend.Outgoing == "", "status.unread")
 	}
 	if !h.awaitsAnswer() || h.Summary == nil {
 		return ""
@@ -284,12 +284,12 @@ func (v *pageRequest) stateFacts(h referral.Handoff) (f parts.Facts) {
 	case "waitlisted":
 		f.At(v.T("handoff.fact.expected"), h.Expected)
 	case "asked":
-		f.Prose(v.T("handoff.act.ask"), lastRemark(h, "ask"))
+		f.Prose(v.T("handoff.act.ask"), v.lastRemark(h, "ask"))
 	case "reported":
-		f.Prose(v.T("handoff.act.report"), lastRemark(h, "report"))
+		f.Prose(v.T("handoff.act.report"), v.lastRemark(h, "report"))
 	case "accepted", "departed":
 		if h.Conditional {
-			f.Prose(v.T("handoff.fact.conditional"), cmp.Or(lastRemark(h, "accept"), v.T("handoff.yes")))
+			f.Prose(v.T("handoff.fact.conditional"), cmp.Or(v.lastRemark(h, "accept"), v.T("handoff.yes")))
 		}
 		if h.Arrived.IsZero() && !h.Died && !journey.FollowsReturn(h) {
 			f.Add(v.T("handoff.note.escort"), departureRecord(h)["handedBy"])
@@ -298,10 +298,10 @@ func (v *pageRequest) stateFacts(h referral.Handoff) (f parts.Facts) {
 	return f
 }
 
-func lastRemark(h referral.Handoff, act string) string {
+func (v *pageRequest) lastRemark(h referral.Handoff, act string) string {
 	for _, r := range slices.Backward(h.Talk) {
 		if r.Act == act {
-			return r.Text
+			return v.remarkText(h, r)
 		}
 	}
 	return ""

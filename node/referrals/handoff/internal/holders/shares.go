@@ -21,7 +21,7 @@ import (
 func (svc *Service) Shares() []feature.Share {
 	return []feature.Share{
 		{
-			Way: feature.TheFile, Posts: []string{"notes", "marks"}, Hears: feature.SubjectNoticeKinds,
+			Way: feature.TheFile, Posts: []string{"notes", "marks", "resends"}, Hears: feature.SubjectNoticeKinds,
 			Given: svc.fileHolders, Held: svc.heldCase, ErasedAt: svc.cfg.Documents.ErasedAt,
 		},
 		{

@@ -269,8 +269,29 @@ func (svc *Queue) QueueReceipt(tx domain.Tx, rec record.Record, act ledger.Act) 
 	return svc.Enqueue(tx, &row)
 }
 
+// ConfirmDelivery queues the ledger command that tells the sending balai that its offer of a case has reached this node.
+// None is needed if the ledger already has one, or if the transfer or referral has ended.
+// It waits while the offer is being sent again, because the sender would otherwise blame staff here for not reading it.
+func (svc *Queue) ConfirmDelivery(tx domain.Tx, rec record.Record) error {
+	if rec.Box != referral.In || rec.Resend.Incoming == referral.ResendWaiting {
+		return nil
+	}
+	handoff, isInLedger, err := svc.cfg.Replica.Handoff(rec.LedgerID())
+	if err != nil {
+		return err
+	}
+	needsReceipt := isInLedger && handoff.Delivered == 0 && !handoff.Stage.Ended()
+	if !needsReceipt {
+		return nil
+	}
+	return svc.QueueReceipt(tx, rec, ledger.Deliver)
+}
+
 // TellRead queues a ledger command that confirms that staff have read the other balai's latest message, unless the ledger has one.
 func (svc *Queue) TellRead(tx domain.Tx, rec record.Record) error {
+	if rec.Resend.Incoming == referral.ResendWaiting { // Staff have seen only a placeholder.
+		return nil
+	}
 	handoff, isInLedger, err := svc.cfg.Replica.Handoff(rec.LedgerID())
 	if err != nil {
 		return err

@@ -87,6 +87,7 @@ type Correspondence struct {
 	Terms   *referral.NewOffer     `json:"terms,omitempty"` // source: the offer as it was made
 	Notes   []referral.HandoffNote `json:"notes,omitempty"`
 	NoteIDs []string               `json:"noteIds,omitempty"` // by the index in Notes: see NoteID
+	Sent    []SentMessage          `json:"sent,omitempty"`
 
 	DangerTaken bool `json:"dangerTaken,omitempty"` // destination: the case has the signs of Danger
 	DangerHeld  bool `json:"dangerHeld,omitempty"`  // source: Danger may not leave yet

@@ -15,6 +15,8 @@ import (
 type Separation struct {
 	referral.Separation
 	Handle string `json:"handle"` // of the relative
+	// WasSent is true at its author if the reason went to the other balai, which gets it only for a relative whom it knows.
+	WasSent bool `json:"wasSent,omitempty"`
 }
 
 // SealedOffer is the payload of an offer. Older nodes read only the summary.

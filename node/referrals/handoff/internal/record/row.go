@@ -79,6 +79,8 @@ type Record struct {
 
 	// UndeliveredSince is when this node learned that its newest direct message did not reach the other balai. Staff must then phone.
 	UndeliveredSince time.Time `json:"unheard,omitzero"`
+	// ResendAsked is the value that Event had when this node last asked the other balai for texts that it cannot read, or 0.
+	ResendAsked uint64 `json:"resendAsked,omitempty"`
 	// Withheld is when the case's lead worker was asked to phone the other balai, because new entries of the case do not reach it.
 	Withheld time.Time `json:"withheld,omitzero"`
 	// Settled is true once the other balai has confirmed that it has all entries that were added to the case until the transfer ended.

@@ -28,7 +28,7 @@ func turnOf(rec record.Record) string {
 // outageOf returns the outage that holds a handoff up. None does while only the staff here have to act.
 func (svc *Service) outageOf(rec record.Record, hasPendingAct bool) referral.Outage {
 	needsOthers := hasPendingAct || turnOf(rec) == referral.Theirs || rec.WantsPacket()
-	if !needsOthers {
+	if !needsOthers && !rec.Resend.Has(referral.ResendWaiting) {
 		return referral.Outage{}
 	}
 	return svc.cfg.Outage(rec.Other())
@@ -99,6 +99,10 @@ func (svc *Service) openHandoff(tx domain.Tx, rec record.Record) (referral.OpenH
 		h.Cause = referral.CauseTrouble
 	case isPending && act.State == outbox.Undecided:
 		h.Cause = referral.CauseUndecided
+	case rec.Resend.Has(referral.ResendWaiting):
+		h.Cause = referral.CauseResend
+	case rec.Resend.Has(referral.ResendFailed) && journey.IsUnanswered(rec.Handoff):
+		h.Cause = referral.CauseUnreadable
 	case rec.WantsPacket():
 		h.Cause = referral.CauseFile
 	case isPending || rec.Undelivered():

@@ -56,6 +56,11 @@ func (svc *Service) MessageToSeal(tx domain.Tx, row outbox.Row) (record.Message,
 	if err != nil {
 		return plain, err
 	}
+	return svc.WithDepartureLinks(tx, rec, plain)
+}
+
+// WithDepartureLinks adds the links as they stand now to the message of a departure, as far as they fit.
+func (svc *Service) WithDepartureLinks(tx domain.Tx, rec record.Record, plain record.Message) (record.Message, error) {
 	links, err := svc.linksToSend(tx, rec)
 	if err != nil {
 		return plain, err
@@ -210,6 +215,7 @@ func StoreFamilyNews(
 	for _, one := range news.Separations[:min(len(news.Separations), MaxLinks)] {
 		if domain.IsID(one.Handle) {
 			one.Separation = referral.Separation{Act: act.String(), By: rec.Other(), Reason: envelope.Clip(one.Reason, record.MaxField)}
+			one.WasSent = false
 			p.AddSeparation(one)
 		}
 	}
