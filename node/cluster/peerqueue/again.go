@@ -54,15 +54,21 @@ func (c *Courier) noteLife(tx domain.Tx) (time.Time, error) {
 // NoteReverted tells the courier that this node has lost work that it had at a given time. The courier
 // then acts as after a restore, unless a restore or an earlier call since that time has covered the loss.
 func (c *Courier) NoteReverted(ctx context.Context, hadAt time.Time) error {
-	return c.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		since, err := c.noteLife(tx)
-		if err != nil || since.After(hadAt) {
-			return err
-		}
-		tx.After(func() { loop.Wake(c.look) })
-		life := storedLife{Life: c.cfg.Life, Since: c.cfg.Clock().UTC(), Revert: c.cfg.NewID()}
-		return tx.Put(table.Settings, domain.NodeOwner, lifeRow, life)
-	})
+	return c.cfg.Store.Update(ctx, func(tx domain.Tx) error { return c.NoteRevertedIn(tx, hadAt) })
+}
+
+// NoteRevertedIn is NoteReverted inside the caller's transaction.
+func (c *Courier) NoteRevertedIn(tx domain.Tx, hadAt time.Time) error {
+	since, err := c.noteLife(tx)
+	if err != nil {
+		return err
+	}
+	if since.After(hadAt) {
+		return nil
+	}
+	tx.After(func() { loop.Wake(c.look) })
+	life := storedLife{Life: c.cfg.Life, Since: c.cfg.Clock().UTC(), Revert: c.cfg.NewID()}
+	return tx.Put(table.Settings, domain.NodeOwner, lifeRow, life)
 }
 
 // A pairing is a row of CourierPeers: between whom all that is open was last said. It is written

@@ -19,6 +19,9 @@ import (
 
 // applyEvent writes the local effects of one event of the ledger. Applying the same event again changes nothing.
 func (svc *Service) applyEvent(tx domain.Tx, event pulledEvent) error {
+	if err := svc.noteForgottenHandover(tx, event); err != nil {
+		return err
+	}
 	ownMessage, err := svc.closeAnsweredRows(tx, event)
 	if err != nil {
 		return err

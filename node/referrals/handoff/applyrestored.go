@@ -36,6 +36,29 @@ func (svc *Service) recheckSealKey(tx domain.Tx, event pulledEvent) {
 	}
 }
 
+// noteForgottenHandover detects a reverted disk by a handover that this balai has signed, but that is not in its outbox.
+// The case file is then downloaded again, as it was offered. Earlier balai of the case may have delivered late entries since, and
+// would not send them a second time, so the courier asks all balai to repeat what they have open with this one.
+func (svc *Service) noteForgottenHandover(tx domain.Tx, event pulledEvent) error {
+	isOwnHandover := event.Act == ledger.Receive && event.Actor == ledger.NodeID(svc.cfg.Balai)
+	if !isOwnHandover || svc.wasAppliedBeforeRecovery(event) {
+		return nil
+	}
+	rec, _, err := record.Load(tx, event.handoffID())
+	if err != nil {
+		return err
+	}
+	queued, err := outbox.PendingOf(tx, event.commits)
+	if err != nil {
+		return err
+	}
+	isRemembered := len(queued) > 0 || rec.Stage == ledger.Received.String()
+	if isRemembered {
+		return nil
+	}
+	return svc.cfg.Courier.NoteRevertedIn(tx, event.Time.Time())
+}
+
 // bringsErasedPerson reports whether the event would start to download the case of a person whose data this balai has since erased.
 // A node that was restored from a backup applies such old events again, and must not undo the erasure. See stopErasedArrival.
 func bringsErasedPerson(rec record.Record, event pulledEvent) bool {

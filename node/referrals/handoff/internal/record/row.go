@@ -54,6 +54,9 @@ type Record struct {
 	// FrozenRevision is the revision that the case had when the sending balai locked it, or when the receiving balai stored it.
 	// A different revision means that staff have added entries since, which the other balai needs.
 	FrozenRevision uint64 `json:"frozen,omitempty"`
+	// HasUnmarkedEntries is true if the case got entries from an earlier balai during this transfer that name no transfer.
+	// They cannot be told from those in the exported case file, so all entries are sent as changes.
+	HasUnmarkedEntries bool `json:"unmarkedEntries,omitempty"`
 	// RebuiltFromLedger is true if the sending balai lost this record, for example in a restore, and made it again from the ledger.
 	RebuiltFromLedger bool `json:"forgot,omitempty"`
 	// SealKey is the id of the receiving balai's public key with which the case summary was encrypted.

@@ -75,6 +75,9 @@ func (svc *Service) outgoingTo(tx domain.Tx, rec record.Record, to domain.BalaiC
 	if err != nil {
 		return out, err
 	}
+	if rec.HasUnmarkedEntries {
+		owed.Since = sinceEver
+	}
 	if id != "" {
 		if out, err = svc.collect(tx, rec, to, id, owed); err != nil {
 			return out, err

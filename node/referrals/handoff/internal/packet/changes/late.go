@@ -111,6 +111,8 @@ func (svc *Service) ForwardAddenda(tx domain.Tx, c domain.Case, at time.Time) er
 	switch {
 	case err != nil:
 		return err
+	case took.HasUnmarkedEntries:
+		at = sinceEver
 	case !at.IsZero():
 		at = at.Add(-forgottenMargin)
 	case !there || took.Docs == nil && took.Box == referral.Out: // an older program packed it

@@ -374,8 +374,17 @@ func (svc *Service) Attach(
 		return err
 	}
 	after, err := domain.CaseOf(tx, id)
-	if err != nil || after.State != domain.HandedOver || after.Revision == before.Revision {
+	if err != nil {
 		return err
 	}
-	return svc.ForwardAddenda(tx, after, svc.cfg.Records.Now())
+	isInTransfer := after.State == domain.OnOffer || after.State == domain.Arriving
+	switch {
+	case after.Revision == before.Revision:
+		return nil
+	case after.State == domain.HandedOver:
+		return svc.ForwardAddenda(tx, after, svc.cfg.Records.Now())
+	case isInTransfer && in.Handoff != after.Handoff:
+		return noteUnmarkedEntries(tx, after.Handoff, in)
+	}
+	return nil
 }
