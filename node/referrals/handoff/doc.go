@@ -74,6 +74,7 @@
 //
 // The node reads events from its copy of the ledger, because a callback would miss those that arrive inside a Raft snapshot.
 // A node that comes back from a backup has lost rows, which is a harder case. See restore.go and applyrestored.go.
+// It has also lost the key to the summaries and messages that were sent to it meanwhile. Package resend asks their authors for them.
 //
 // # What may be sent to another balai
 //

@@ -169,8 +169,9 @@ func (svc *Service) housekeepingLoop(ctx context.Context) {
 }
 
 // KeepHouse does the maintenance that is due: it rotates this node's encryption key, writes the audit log's hash to the ledger, which
-// renews the Lease, and deletes expired case file exports and old keys. It does nothing while this node's copy of the ledger
-// contradicts the events applied so far, or is catching up after a restore. Run calls it regularly.
+// renews the Lease, and deletes expired case file exports and old keys. It also asks for unreadable messages that were never asked for.
+// It does nothing while this node's copy of the ledger contradicts the events applied so far, or is catching up after a restore.
+// Run calls it regularly.
 func (svc *Service) KeepHouse(ctx context.Context) error {
 	if svc.replica.Diverged.Load() || svc.replica.Restored.Load() {
 		return nil

@@ -393,7 +393,7 @@ func testAStartInTheWrongYearDestroysNothing(t *testing.T) {
 	p.shows(p.srk, trip, "90 cm taken", "SRK")
 }
 
-// The letter was sealed to a key that is lost with the disk, so the note has no place until the file is back.
+// The letter was sealed to a key that is lost with the disk, so the note has no place until the letter or the file is back.
 func TestANoteWaitsForItsFile(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, testANoteWaitsForItsFile)

@@ -6,14 +6,14 @@ import "serasi/node/domain/referral"
 
 // resendNotices returns the ids of the notices about such texts. Once the handoff has ended, nobody has to phone about one.
 func resendNotices(h referral.Handoff) (ids []string) {
-	add := func(direction string, state referral.ResendState) {
+	add := func(prefix string, state referral.ResendState) {
 		needsCall := state == referral.ResendFailed && h.Ended.IsZero()
 		if needsCall || state == referral.ResendWaiting {
-			ids = append(ids, "resend."+direction+"."+string(state))
+			ids = append(ids, prefix+string(state))
 		}
 	}
-	add("incoming", h.Resend.Incoming)
-	add("outgoing", h.Resend.Outgoing)
+	add("resend.incoming.", h.Resend.Incoming)
+	add("resend.outgoing.", h.Resend.Outgoing)
 	return ids
 }
 

@@ -13,6 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
+	"serasi/node/domain/referral"
 )
 
 func (a Commands) HandoffCommand() *cobra.Command {
@@ -153,7 +154,7 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 		a.T("Tahap", "Stage"), a.stageOf(h), a.T("Antre, sampai, dibaca, dijawab", "Queued, delivered, read, answered"), ticks(h),
 		a.T("Kasus", "Case"), h.Case, a.T("Tenggat", "Deadline"), a.Time(h.Deadline), a.T("Perkiraan", "Expected"), a.Time(h.Expected),
 		a.T("Alasan", "Reason"), h.Reason, a.T("Dialihkan ke", "Redirected to"), h.Redirect, a.T("Berkas", "Packet"), a.packet(h),
-		a.T("Tertahan", "Held up"), a.outageWords(format.Either(h.Box == "in", h.From, h.To), h.Outage),
+		a.T("Tertahan", "Held up"), a.holdUpWords(h),
 		"Epoch", format.IfPositive(h.Epoch),
 	}
 	if s := h.Summary; s != nil {
@@ -174,6 +175,19 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 		a.SuggestNext("handoff", h.Actions[0], format.Prefix(h.ID, 8))
 	}
 	return err
+}
+
+// holdUpWords name the outage that holds a handoff up, or else a text that one balai cannot read after a restore.
+func (a Commands) holdUpWords(h client.Handoff) string {
+	states := []string{h.Resend.Incoming, h.Resend.Outgoing}
+	switch {
+	case h.Outage.Cause != "":
+	case slices.Contains(states, string(referral.ResendWaiting)):
+		h.Outage.Cause = string(referral.CauseResend)
+	case slices.Contains(states, string(referral.ResendFailed)) && h.Ended.IsZero():
+		h.Outage.Cause = string(referral.CauseUnreadable)
+	}
+	return a.outageWords(format.Either(h.Box == "in", h.From, h.To), h.Outage)
 }
 
 func (a Commands) packet(h client.Handoff) string {
