@@ -84,6 +84,7 @@ func TestEveryPrintedCommandExists(t *testing.T) {
 	paths := []string{
 		"deploy/monitoring/serasi.rules.yml", "README.md", "deploy/guide/README.id.md",
 		"deploy/guide/manual/start.md", "deploy/guide/manual/programs.md",
+		"deploy/guide/reference/rare-recovery.md", "deploy/guide/reference/rare-recovery.id.md",
 	}
 	for _, pair := range guidePages {
 		paths = append(paths, pair[0], pair[1])

@@ -57,7 +57,10 @@ func disasterProcedures(t *testing.T) map[string][]string {
 	t.Helper()
 	heading := regexp.MustCompile(`(?m)^##+ `)
 	sectionsOf := func(page string) []string { return heading.Split(readPage(t, "guide/manual/"+page), -1)[1:] }
-	procedures := map[string][]string{"recovery.md": sectionsOf("recovery.md"), "recovery.id.md": sectionsOf("recovery.id.md")}
+	procedures := map[string][]string{}
+	for _, page := range []string{"recovery.md", "recovery.id.md", "../reference/rare-recovery.md", "../reference/rare-recovery.id.md"} {
+		procedures[page] = sectionsOf(page)
+	}
 	for page, titles := range disastersOnOtherPages {
 		sections := sectionsOf(page)
 		for _, title := range titles {
