@@ -44,7 +44,8 @@ func (l *loss) drawFaults(dice *rand.Rand) {
 	}
 	l.hasPeers, l.isLoaded = true, dice.IntN(2) == 0
 	l.recovered = time.Duration(8+dice.IntN(40)) * time.Second
-	canUseOldFile := !l.rotated // the members refuse the keys in that file
+	isSoleVoter := l.members == 2 && l.victim == 0 // its restore would need a recovery of the ledger too
+	canUseOldFile := !l.rotated && !isSoleVoter    // after a rotation, the members refuse the keys in that file
 	if dice.IntN(2) == 0 && canUseOldFile {
 		l.faults = append(l.faults, oldFile)
 	}
@@ -114,6 +115,10 @@ func (k *desk) restoreOldFile() {
 	k.d.WaitFor(k.Code+" to find the newer work", func() bool { return k.Checkup().Has("keeper.newer") })
 	k.d.must(k.signIn("head").GiveUpNewerCopy(k.d.t.Context()))
 	k.saves = nil
+	// The admin makes a new file. A second restore from the old one would skip to the same case numbers, which is a
+	// limit that the design of the backup peers names.
+	k.Sheet = k.BackupAgain(k.Sheet)
+	k.write("backup.age", k.Sheet.File())
 	k.later = k.Open("Sesudah Berkas Lama", nil).ID
 	k.WaitLevel()
 }
