@@ -8,7 +8,7 @@
 // it meets those through the small interfaces of Config.
 //
 // DESIGN.md follows a save, an undo and a row from another balai through the files, and says who may change whose row.
-// Read it before you change retract*.go, removal*.go, version*.go, ownership.go or a merge.
+// Read it before you change retract*.go, removal*.go, version*.go, ownership.go, takeover*.go or a merge.
 //
 // Read cases.go and casetx.go first, then open.go and edit.go. Care (care*.go)
 // follows the same pattern. custody.go, packet.go and adopt.go

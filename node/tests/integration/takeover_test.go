@@ -3,6 +3,7 @@ package integration_test
 import (
 	"fmt"
 	"net/http"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/client"
 	"serasi/node/domain"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -92,6 +94,14 @@ func testWorkOfARevertedNodeComesBack(t *testing.T) {
 	n.Start()
 	order := map[string]string{"name": "Penisilin", "dose": "1 tablet", "prescriber": "dokter"}
 	n.finds("an order of penicillin", fmt.Sprint(n.Do("worker", http.MethodPost, file+"/medicines", order, nil)), "allerg")
+
+	t.Log("the backup peer gets the work too, so it outlives the disk and the former folder in it")
+	n.WaitKept()
+	n.Stop()
+	must(t, errOf(n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: c.Of("SRK")})))
+	n.Start()
+	n.wantContent(id, scan, "Zqisi")
+	n.wantDosesOnce("Zqpagi", "Zqsiang", "Zqsore")
 }
 
 // wantDosesOnce counts the doses that the case has stored with each remark.
@@ -108,6 +118,25 @@ func (n nursedCase) wantDosesOnce(remarks ...string) {
 			n.t.Errorf("the chart has the dose %s %d times", remark, count)
 		}
 	}
+}
+
+func TestNothingIsTakenOverAfterATheft(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.StartWithSeats(t, 1, nil, "SRK", "MGL")
+		n := nursedCase{Balai: c.Of("MGL"), t: t}
+		id := n.Open("Paimin", nil).ID
+		sheet := n.Backup()
+		virtual.Sleep(time.Minute)
+		n.Note(id, "progress", "Zqpencuri")
+		n.Stop()
+		stolen := n.Dir
+		setAside := func() { must(t, os.Rename(stolen, datadir.FormerName(n.Dir, time.Now()))) }
+		how := nodetest.Comeback{Key: sheet, WithFile: true, UndoRevocations: true, Before: setAside}
+		must(t, errOf(n.ComeBack(how)))
+		n.Start()
+		n.reads("worker", "/cases/"+string(id)+"/notes", "!Zqpencuri")
+		n.reads("worker", missingWork, "Zqpencuri")
+	})
 }
 
 // The person arrived only at the reverted node, so the restored node gets her case later, and under another id.

@@ -75,6 +75,7 @@ type Comeback struct {
 	Kept            Mark   // Check goes on asking for what was acknowledged before
 
 	Meanwhile func() // runs while the restore waits for the officers; may be nil
+	Before    func() // runs when Dir is the new folder, before the restore begins; may be nil
 }
 
 // ComeBack restores a stopped balai into a new folder, and has the officer approve if that is asked.
@@ -99,6 +100,9 @@ func (b *Balai) ComeBack(how Comeback) (got restore.Result, err error) {
 			b.approveAnew(how.Inviter, filed.Fingerprint)
 			r.Progress = nil // only now: an earlier try may have ended before it asked the officers
 		}
+	}
+	if how.Before != nil {
+		how.Before()
 	}
 	// A restore waits for its approval without a limit, so a test needs its own.
 	ctx, cancel := context.WithTimeout(b.c.T.Context(), 40*time.Minute)
