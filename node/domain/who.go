@@ -84,10 +84,20 @@ type Actor struct {
 	FromField bool // files what was entered on a phone: it keeps its date, and follows a case that has left since
 	OnlyAdds  bool // set by a use case that adds to a case and gives nothing of it back
 
+	// PeerAnswered is set while access is suspended, once a backup peer has told which access has ended. It is for
+	// what pages offer, and not for decisions.
+	PeerAnswered bool
+	// ForCare is set by a use case that gives no more than the narrow view of care: the medicine chart, allergies, dangers
+	// and the bed. For it, grants, duty and emergency access count even while access is suspended.
+	ForCare bool
+
 	// AttendanceDay is set by the use cases of a course's attendance list. Whoever took part on that day is
 	// still a participant for them, whatever their result since.
 	AttendanceDay Day
 }
+
+// AwaitsPeer reports whether access is suspended and no backup peer has answered yet. Confidential files are closed then.
+func (a Actor) AwaitsPeer() bool { return a.Suspended && !a.PeerAnswered }
 
 // Lacks returns the secrecy groups that a may not see.
 func (a Actor) Lacks() []ConfidentialityGroup {

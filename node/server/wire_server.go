@@ -86,6 +86,7 @@ func (n *Node) revocationRules() revocation.Rules {
 	return slices.Concat(
 		privacy.RevocationRules(reapply),
 		n.accounts.PasswordRules(),
+		n.accounts.StaffRules(),
 		n.cases.RevocationRules(),
 		n.dataRights.RevocationRules(),
 		n.apps.RevocationRules(),

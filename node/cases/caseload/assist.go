@@ -65,6 +65,8 @@ type Brief struct {
 	AllNotes int             `json:"allNotes,omitempty" doc:"How many notes you may read on all pages"`
 
 	GivesDoses bool `json:"givesDoses,omitempty" doc:"You are a carer whom the head lets give the listed doses"`
+
+	ReplacesFile bool `json:"-"` // the reader would have the file, if access were not suspended
 }
 
 // A BriefFact is one answer of an assessment.
@@ -212,7 +214,8 @@ func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Bri
 	as := member.ProfessionFor(by)
 	b.As, b.GivesDoses = as, as == staffing.Carer && member.GivesDoses
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(domain.DetailSex), p.Value(domain.DetailLanguage)
-	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
+	b.ReplacesFile = by.AwaitsPeer() && a.authorizer().HasCareView(tx, by, c)
+	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && (needsToKnow[as].bed || b.ReplacesFile) {
 		b.Where, b.Away, b.House = stay.Data.Place, away, stay.Data.House
 	}
 	if needsToKnow[as].confidential {

@@ -39,6 +39,9 @@ func (k *Care) File(ctx context.Context, by domain.Actor, id domain.CaseID, name
 		return out, domain.Invalid.Because("there is no such part of a case; there are: %s",
 			domain.JoinCodes(slices.Sorted(maps.Keys(careParts))))
 	}
+	if name == care.PartStay && k.cs.Assistance().ReplacesFile(by, id) {
+		return k.bedInPlaceOfFile(ctx, by, id)
+	}
 	err := k.cs.cfg.ReadCase(ctx, by, domain.ReadCase, name, id, func(tx *domain.GuardedTx, c domain.Case) (err error) {
 		out.Case, out.Today, out.Here = c, k.cs.cfg.Today(), k.cs.cfg.Balai
 		if out.Person, err = domain.PersonFor(tx, k.cs.authorizer, by, c); err != nil {

@@ -23,6 +23,7 @@ type BedUse care.BedUse
 // Conflict if the bed is taken or closed or the person has one or died before, else those of Cases.Edit.
 // During a transfer it is Frozen only at the destination, until the person has arrived.
 func (k *Care) Admit(ctx context.Context, by domain.Actor, id domain.CaseID, in care.Admission) (care.Record[care.Stay], error) {
+	by.ForCare = true
 	var r care.Record[care.Stay]
 	err := k.stay(ctx, by, id, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
 		// An admission from before the death can be entered late, but not for a person who died on the way here.
@@ -45,6 +46,7 @@ var ErrSameBeds = errors.New("the same beds")
 // the same day. An absence goes on. The errors are those of Admit; Conflict also if the person has
 // no bed.
 func (k *Care) MoveBed(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
+	by.ForCare = true
 	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
 		if now.Data.Bed == in.Bed && slices.Equal(now.Data.FamilyBeds, in.FurtherBeds()) {
 			return errors.Join(domain.Conflict.Because("case %s has this bed already", f.c.Number), ErrSameBeds)

@@ -212,6 +212,9 @@ func (f *caseTx) Save(touched bool) error {
 	if err := f.noteMadeConfidential(); err != nil {
 		return err
 	}
+	if err := f.noteLostAccess(); err != nil {
+		return err
+	}
 	was := f.was
 	f.was = f.c
 	all, err := f.episodes()

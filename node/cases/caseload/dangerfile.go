@@ -216,6 +216,7 @@ func (d DangerFile) seenBy(tx domain.Tx, authorizer Authorizer, by domain.Actor)
 		return nil
 	}
 	by = withoutToken(by)
+	by.ForCare = reach == access.Assist // a suspension that closes the file must hide no danger that stands in it
 	reads := func(c domain.Case) bool { return authorizer.Check(tx, by, domain.ReadCase, &c) == nil }
 	list := d.signs(reads, func(c domain.Case, g domain.ConfidentialityGroup) bool {
 		return reads(c) && authorizer.MaySee(tx, by, c, domain.Secret, g) == nil

@@ -39,7 +39,10 @@ func (a Assistance) MedicineAccess(r *domain.GuardedTx, by domain.Actor, c domai
 	if may.Gives && readsFile && r.May(access.Assist, &c) != nil { // by may read the case in an emergency only
 		may = MedicineAccess{InPart: by.User != c.Lead, Closed: may.ClosedInForms, ClosedInForms: may.ClosedInForms}
 	}
-	if may.Reads || !readsFile {
+	if may.Reads {
+		return may, nil
+	}
+	if !readsFile && !a.authorizer().HasCareView(r, by, c) {
 		return may, nil
 	}
 	err = a.cs.authorizer.MaySee(r, by, c, domain.Specific, "")
@@ -55,7 +58,8 @@ func (f *caseTx) medicineAccess(by domain.Actor, m access.TeamMember) MedicineAc
 	keeps := m.ProfessionFor(by) == staffing.Nurse && !m.Guest || by.User == f.c.Lead
 	gives := keeps || m.ProfessionFor(by) == staffing.Carer && m.GivesDoses
 	lacksGrant := func(g domain.ConfidentialityGroup) bool {
-		if gives && f.Assistance().authorizer().KeepsGroupForCare(f.tx, by, f.c, g) {
+		authorizer := f.Assistance().authorizer()
+		if authorizer.KeepsGroupForCare(f.tx, by, f.c, g) && (gives || authorizer.HasCareView(f.tx, by, f.c)) {
 			return false
 		}
 		return f.authorizer.MaySee(f.tx, by, f.c, domain.Secret, g) != nil

@@ -258,7 +258,8 @@ func (cs *Cases) Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worke
 	if err := errors.Join(err, domain.JoinFieldErrors(faults...), assignable(f.c)); err != nil {
 		return err
 	}
-	if f.c.Lead = worker; u.Unit != "" {
+	f.c.Lead = worker
+	if u.Unit != "" || f.c.Unit == access.LostUnitOfCase {
 		f.c.Unit = u.Unit
 	}
 	if err := f.Step(domain.HistoryEntry{What: domain.WasEdited}); err != nil {

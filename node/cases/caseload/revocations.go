@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/revocation"
+	"serasi/node/platform/access"
 )
 
 // What a row of table.Circle can say, divided by a space. The words are stored.
@@ -27,15 +28,19 @@ const (
 	lostContactNote = "Ada orang yang tidak boleh dihubungi. Tanyakan lagi siapa, lalu tulis namanya di sini."
 )
 
-// RevocationRules returns the rules for entries made in error, for bans on contact and for "do not look for me".
+// RevocationRules returns the rules for entries made in error, for bans on contact, for "do not look for me",
+// for a changed lead, unit or confidentiality group, and for cases that have arrived from another balai.
 func (cs *Cases) RevocationRules() revocation.Rules {
 	applyBans := cs.applyInCase((*caseTx).applyBans)
 	applyOptOut := cs.applyInCase((*caseTx).applyOptOut)
+	applyLostAccess := cs.applyInCase((*caseTx).applyLostAccess)
 	return revocation.Rules{
 		{Table: table.Retractions, Read: readRetraction, Apply: cs.applyInCase((*caseTx).repeatRetraction)},
 		{Table: table.Circle, Read: readBan, Apply: applyBans},
 		{Table: table.FormAnswers, Read: readIntakeBans, Apply: applyBans, PerCase: isFamilyAnswer},
 		{Table: table.TracingWishes, Read: readOptOut, Apply: applyOptOut, PerCase: func(string) bool { return true }},
+		{Table: table.LostAccess, Topic: access.LostAccessTopic, OfCase: true, Read: access.ReadLostAccess, Apply: applyLostAccess},
+		{Table: table.Cases, Topic: revocation.ArrivalTopic, Read: revocation.ReadArrival, Apply: cs.noteLostArrival},
 	}
 }
 
@@ -152,8 +157,21 @@ func bansIn(e revocation.Effect) (bans []ban) {
 	return bans
 }
 
-func (b ban) concerns(c domain.Case, a RelatedPersonView) bool {
-	return a.ID == b.id || contactID(c, a.row.Data.Name) == b.id
+// concerns gets the case under each id that it has had, because the id of a contact without a row depends on it.
+func (b ban) concerns(asCases []domain.Case, a RelatedPersonView) bool {
+	return a.ID == b.id || slices.ContainsFunc(asCases, func(c domain.Case) bool { return contactID(c, a.row.Data.Name) == b.id })
+}
+
+// withFormerIDs returns c, and c as it was before a restore lost it, for as long as revocations of that time wait.
+func withFormerIDs(tx domain.Tx, c domain.Case) ([]domain.Case, error) {
+	deferred, err := revocation.DeferredFor(tx, c.Handle)
+	asCases := []domain.Case{c}
+	for _, d := range deferred {
+		if id, isOfCase := d.Case(); isOfCase {
+			asCases = append(asCases, domain.Case{ID: id, Opened: d.Opened})
+		}
+	}
+	return asCases, err
 }
 
 func (b ban) onto(d care.RelatedPersonDetails) care.RelatedPersonDetails {
@@ -180,7 +198,11 @@ func (f *caseTx) applyBans(e revocation.Effect) error {
 
 // applyBan leaves consents alone: each withdrawal that came with the ban is a revocation of its own.
 func (f *caseTx) applyBan(b ban, people []RelatedPersonView) error {
-	concerned := slices.DeleteFunc(slices.Clone(people), func(a RelatedPersonView) bool { return !b.concerns(f.c, a) })
+	asCases, err := withFormerIDs(f.tx, f.c)
+	if err != nil {
+		return err
+	}
+	concerned := slices.DeleteFunc(slices.Clone(people), func(a RelatedPersonView) bool { return !b.concerns(asCases, a) })
 	if len(concerned) == 0 && b.barred {
 		lost := care.RelatedPerson{RelatedPersonDetails: care.RelatedPersonDetails{Name: lostContactName, Note: lostContactNote}}
 		concerned = []RelatedPersonView{{row: care.Record[care.RelatedPerson]{ID: b.id, Data: lost}}}
@@ -203,10 +225,14 @@ func (f *caseTx) applyBan(b ban, people []RelatedPersonView) error {
 // obeyPendingBans changes people as the bans will that were heard and are not stored yet.
 func obeyPendingBans(tx domain.Tx, c domain.Case, people []RelatedPersonView) error {
 	pending, err := revocation.PendingFor(tx, c.ID)
+	if len(pending) == 0 {
+		return err
+	}
+	asCases, err := withFormerIDs(tx, c)
 	for _, p := range pending {
 		for _, b := range bansIn(p.Effect) {
 			for i, a := range people {
-				if b.concerns(c, a) {
+				if b.concerns(asCases, a) {
 					a.RelatedPersonDetails = b.onto(a.RelatedPersonDetails)
 					people[i] = intakePeople{}.protect(a)
 				}

@@ -185,7 +185,7 @@ func isRestriction(e restorestate.SetAsideEntry) bool {
 // byProducts are the tables whose rows only follow from other saves, or from reading.
 var byProducts = []table.Name{
 	table.Cases, table.Steps, table.AuditByCase, table.DoseDigests, table.Portraits, table.Changes, table.RetractedRows,
-	table.FormsThere, table.DangerReadings, table.Reviews, table.MadeConfidential,
+	table.FormsThere, table.DangerReadings, table.Reviews, table.MadeConfidential, table.LostAccess,
 }
 
 func (c *comparison) savesOf(was, now domain.Case) (saves []save, unread error) {

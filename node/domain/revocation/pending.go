@@ -80,8 +80,8 @@ type Erased struct {
 }
 
 func (e Effect) scopes() []string {
-	if e.Owner != domain.NodeOwner {
-		return []string{e.Owner}
+	if id, isOfCase := e.Case(); isOfCase {
+		return []string{string(id)}
 	}
 	var erased Erased
 	if e.Table == table.Erasures && json.Unmarshal([]byte(e.Says), &erased) == nil {

@@ -7,6 +7,8 @@
 //
 // A new kind needs a table.Revocation, a table that declares it, and a [Rule]. One about a part of the node's own rows
 // needs only a rule with a topic.
+//
+// A case that arrived after the snapshot or backup is fetched again under a new id. Its records wait for it as [Deferred].
 package revocation
 
 import (

@@ -26,12 +26,35 @@ type Rule struct {
 	Topic string
 	// OnlyRow limits a rule with a Topic to one row of its table.
 	OnlyRow string
+	// OfCase is set for a rule with a Topic whose rows belong to a case. Its subjects come from [CaseSubject].
+	OfCase bool
 }
 
 // Subject returns the subject under which the list of revocations has a topic of a row. It looks like an account
 // that does not exist. Release 1.0 passes over such a record, whereas one of an unknown table would stay pending there.
 func Subject(topic, id string) Effect {
 	return Effect{Table: table.Users, Owner: domain.NodeOwner, ID: topic + ":" + id}
+}
+
+// CaseSubject is [Subject] for a row that belongs to a case.
+func CaseSubject(topic string, id domain.CaseID, row string) Effect {
+	return Subject(topic, string(id)+"/"+row)
+}
+
+// topicRow splits a subject that [CaseSubject] has made.
+func (e Effect) topicRow() (topic string, id domain.CaseID, row string, ok bool) {
+	topic, rest, _ := strings.Cut(e.ID, ":")
+	owner, row, hasRow := strings.Cut(rest, "/")
+	return topic, domain.CaseID(owner), row, e.Table == table.Users && hasRow && domain.IsID(owner)
+}
+
+// Case returns the case that e concerns, unless e is about one of the node's own rows.
+func (e Effect) Case() (_ domain.CaseID, ok bool) {
+	if e.Owner != domain.NodeOwner {
+		return domain.CaseID(e.Owner), true
+	}
+	_, id, _, ok := e.topicRow()
+	return id, ok
 }
 
 // ErrAwaitsReview is what Apply returns for an effect that is carried out once two people have reviewed access.
@@ -41,6 +64,8 @@ var ErrAwaitsReview = errors.New("this revocation waits for the review of access
 // subjectOf returns the subject to which a row of the rule's table belongs, if the row can revoke.
 func (r Rule) subjectOf(owner, id string) (_ Effect, revokes bool) {
 	switch {
+	case r.OfCase:
+		return CaseSubject(r.Topic, domain.CaseID(owner), id), true
 	case r.Topic != "":
 		return Subject(r.Topic, id), r.OnlyRow == "" || r.OnlyRow == id
 	case r.PerCase != nil:
@@ -55,16 +80,20 @@ type Rules []Rule
 // Check returns an error for each table about people that does not say whether it revokes, and for each
 // whose rules do not fit its declaration.
 func (rs Rules) Check(tables []table.Table) (err error) {
-	count := map[table.Name]int{}
+	count, hasCaseTopic := map[table.Name]int{}, map[table.Name]bool{}
 	for _, rule := range rs {
 		if rule.Topic == "" {
 			count[rule.Table]++
 		}
+		hasCaseTopic[rule.Table] = hasCaseTopic[rule.Table] || rule.OfCase
 	}
 	for _, t := range tables {
 		want := 1
 		if t.Revokes == "" || t.Revokes == table.NoRevocation {
 			want = 0
+		}
+		if hasCaseTopic[t.Name] { // it can be the only rule of its table
+			count[t.Name] = max(count[t.Name], 1)
 		}
 		switch {
 		case t.Revokes == "" && t.Holds != table.Nothing:
@@ -81,8 +110,11 @@ func (rs Rules) ruleFor(e Effect) (_ Rule, ofRow Effect, found bool) {
 	topic, id, hasTopic := strings.Cut(e.ID, ":")
 	if hasTopic && e.Table == table.Users {
 		if rule, found := domain.First(rs, func(r Rule) bool { return r.Topic == topic }); found {
-			e.Table, e.ID = rule.Table, id
-			return rule, e, true
+			ofRow = Effect{Table: rule.Table, Owner: e.Owner, ID: id, Says: e.Says}
+			if _, owner, row, ok := e.topicRow(); ok && rule.OfCase {
+				ofRow.Owner, ofRow.ID = string(owner), row
+			}
+			return rule, ofRow, true
 		}
 	}
 	rule, found := domain.First(rs, func(r Rule) bool { return r.Table == e.Table && r.Topic == "" })

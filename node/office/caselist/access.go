@@ -110,7 +110,8 @@ func (s *Service) visibleCases(r *domain.GuardedTx, by domain.Actor, x *index) (
 	for key, cases := range x.byAccess {
 		key = key.seenBy(by.User)
 		alike[key] = append(alike[key], cases)
-		if suspension != nil && key.groups != "" {
+		mayBeLostToOpener := key.lead == "" && key.openedBy != "" // see access.LostAccess
+		if suspension != nil && key.groups != "" || mayBeLostToOpener {
 			singly.Or(cases)
 		}
 	}

@@ -40,6 +40,12 @@ func (t TaskItem) isAlarm() bool {
 	return len(t.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen, ClosedAtRisk}, t.Kind)
 }
 
+// isOfArrival reports whether f asks to receive somebody. A suspension hides no such task, because nobody may be turned away.
+func (f candidate) isOfArrival() bool {
+	isComing := f.on.id == "" || f.on.state == domain.Arriving
+	return isComing && slices.Contains([]string{Travels, ToHandOver, DangerComes}, f.Kind)
+}
+
 // doubting makes t a task for the day on which words came that may tell of a danger.
 func (t TaskItem) doubting(came time.Time, zone *time.Location) TaskItem {
 	t.Doubt = true
@@ -158,7 +164,8 @@ func (x *Index) ofMark(tx domain.Tx, by domain.Actor, f candidate) (_ candidate,
 	reach := caseload.Reach(tx, x.cfg.Authorizer, by, c)
 	f.TaskItem = TaskItem{Case: c.ID, Number: c.Number, Dangers: m.Kinds(), Since: newest.Since, Urgency: domain.Within24h, Path: at}
 	f.For.May, f.veiled, f.signs = reach, caseload.OnlyWatches(reach), m.Signs
-	answers := f.inCase || by.User == c.Lead || reach == domain.ReadCase && slices.Contains(by.Roles, domain.Supervisor)
+	isResponsible := by.User == c.Lead || slices.Contains(by.Roles, domain.Supervisor)
+	answers := f.inCase || isResponsible && reach == domain.ReadCase // the safety plan is in the file, which a suspension can close
 	switch review := m.Planned.Add(week); {
 	case c.State == domain.Closed:
 		f.Kind, f.Path, f.Since = ClosedAtRisk, at+"/bahaya", c.Ended

@@ -114,6 +114,7 @@ func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []ca
 
 func (x *Index) may(tx domain.Tx, by domain.Actor, f candidate) error {
 	c := f.on.asCase()
+	by.ForCare = f.isOfArrival()
 	if c != nil && c.ID != "" && f.For.May == domain.ReadCase {
 		_, err := c.Unopened().Sees(tx, x.cfg.Authorizer, by)
 		return err

@@ -24,7 +24,7 @@ type Authorizer struct {
 // The error is Unknown if nobody is asking, else Forbidden with words for the person. NeedsStepUp
 // tells the refusals that a fresh sign-in would lift. A domain.Guard records a refusal.
 func (a Authorizer) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
-	c, err := asJudged(tx, by, act, c)
+	c, err := asJudged(domain.UnguardedTx(tx), by, act, c)
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (a Authorizer) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *d
 // workshop: a token needs the scope "read" for it, and nobody needs a fresh proof.
 func (a Authorizer) CheckRead(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
 	by.StepUp = true
-	c, err := asJudged(tx, by, act, c)
+	c, err := asJudged(domain.UnguardedTx(tx), by, act, c)
 	if err != nil {
 		return err
 	}
@@ -74,6 +74,13 @@ func (a Authorizer) MayName(tx domain.Tx, by domain.Actor, c *domain.Case) bool 
 // judge is Check without the token. What a case alone does not tell is read only
 // if it matters: who helps with it, and who opened it in an emergency.
 func (a Authorizer) judge(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
+	replacesFile, err := a.replacesClosedFile(tx, by, act, c)
+	if err != nil {
+		return err
+	}
+	if replacesFile {
+		return nil
+	}
 	rel, err := relation(tx, by, c)
 	if err != nil {
 		return err
@@ -105,11 +112,9 @@ func (a Authorizer) judge(tx domain.Tx, by domain.Actor, act domain.Action, c *d
 	if err := checkSuspension(tx, by, act, c, byException); err != nil {
 		return err
 	}
-	if by.TakesBack && by.Suspended && tx != nil { // a suspended grant opens nothing, but still lets stop
-		var err error
-		if by.Grants, err = GroupsGranted(tx, by.User, a.now()); err != nil {
-			return err
-		}
+	by, err = a.withSuspendedGrants(tx, by)
+	if err != nil {
+		return err
 	}
 	return confidentiality(by, act, c)
 }
@@ -126,8 +131,12 @@ func checkHandedOver(act domain.Action, c *domain.Case) error {
 // in an emergency, may do it all the same. The rights of a team end when the case is handed over.
 func (a Authorizer) allowedByException(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) (bool, error) {
 	if checkHandedOver(act, c) == nil && a.Rule(by, act, OnDuty) == nil {
-		if d, err := DutyOf(tx); err != nil || slices.Contains(d.Users, by.User) {
-			return err == nil, err
+		onDuty, err := isOnDuty(tx, by.User)
+		if err != nil {
+			return false, err
+		}
+		if onDuty {
+			return true, nil
 		}
 	}
 	if checkHandedOver(act, c) == nil && a.Rule(by, act, InTeam) == nil {
@@ -187,7 +196,7 @@ func (a Authorizer) Ever(by domain.Actor, act domain.Action) bool {
 	by.StepUp = true
 	for _, rel := range []Relation{NoRelation, SameBalai, OnDuty, Assigned, Own} {
 		if a.Rule(by, act, rel) == nil {
-			return (!by.Suspended || goesOn[act]) && !(by.Replaced && endsWithReplacement[act])
+			return (!by.Suspended || goesOnDuringSuspension(act, by.PeerAnswered)) && !(by.Replaced && endsWithReplacement[act])
 		}
 	}
 	return false
@@ -280,8 +289,15 @@ func NeedsStepUp(err error) bool {
 // as Specific.
 func (a Authorizer) MaySee(tx domain.Tx, by domain.Actor, c domain.Case, class domain.Class, group domain.ConfidentialityGroup) error {
 	tx = domain.UnguardedTx(tx)
-	if class == domain.Secret && group != "" && tx != nil {
-		if err := checkSuspendedSecret(tx, c); err != nil {
+	needsGrant := class == domain.Secret && group != ""
+	if needsGrant && tx != nil {
+		var err error
+		if by.ForCare {
+			by, err = a.withSuspendedGrants(tx, by)
+		} else {
+			err = checkSuspendedSecret(tx, c)
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -289,7 +305,7 @@ func (a Authorizer) MaySee(tx domain.Tx, by domain.Actor, c domain.Case, class d
 	if class == "" || class == domain.Common || lead {
 		return nil
 	}
-	if class == domain.Secret && group != "" && !slices.Contains(by.Grants, group) {
+	if needsGrant && !slices.Contains(by.Grants, group) {
 		return domain.Forbidden.Because("this part of the case needs a grant that you do not have")
 	}
 	rel, err := relation(tx, by, &c)

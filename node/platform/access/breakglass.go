@@ -105,6 +105,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
 		return Glass{}, err
 	}
+	by.ForCare = true // until a backup peer has answered a restored node, it opens only the narrow view of care
 	now := a.clock().UTC()
 	g := Glass{
 		ID: SortableID(now), Case: id, User: by.User, Name: by.Name, Reason: in.Reason, Why: in.Why,

@@ -66,8 +66,13 @@ func checkGrantEnd(f *domain.Checker, until, now time.Time, days int) {
 // maxGrantDays is how long a grant may last before the head must renew it.
 const maxGrantDays = 366
 
-// actorAt is row as an actor, with the secrecy groups granted to it now: none while access is suspended.
+// actorAt is row as an actor, with the secrecy groups granted to it now. During a suspension it has none until a backup
+// peer has answered.
 func (a *Accounts) actorAt(tx domain.Tx, row account, via string) (domain.Actor, error) {
+	row, err := withPendingRoles(tx, row)
+	if err != nil {
+		return domain.Actor{}, err
+	}
 	by := row.actor(via)
 	replacement, err := replacementOf(tx)
 	if err != nil {
@@ -78,8 +83,12 @@ func (a *Accounts) actorAt(tx domain.Tx, row account, via string) (domain.Actor,
 	if err != nil {
 		return by, err
 	}
-	_, suspended, err := suspensionOf(tx)
-	if by.Suspended = suspended; err == nil && !suspended {
+	s, suspended, err := suspensionOf(tx)
+	if err != nil {
+		return by, err
+	}
+	by.Suspended, by.PeerAnswered = suspended, s.PeerAnswered
+	if !by.AwaitsPeer() {
 		by.Grants, err = GroupsGranted(tx, row.ID, a.clock())
 	}
 	return by, err

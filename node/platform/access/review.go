@@ -22,6 +22,8 @@ type RestoreReview struct {
 	First string       `json:"first,omitempty" doc:"Name of who has gone through it"`
 	Alone time.Time    `json:"alone,omitzero" doc:"Nobody else could: from then on the first may use the second link too"`
 	Cases []SecretCase `json:"cases,omitempty" doc:"The secret cases that you lead"`
+
+	NeedsNoLink bool `json:"-"` // the reader may review without a link
 }
 
 // A ReviewAnswer is what one of the two people says.
@@ -59,12 +61,17 @@ func (a *Accounts) ReviewLinks(ctx context.Context, putBack bool) (codes []strin
 // RestoreReview tells everybody who works here whether access is suspended.
 func (a *Accounts) RestoreReview(ctx context.Context, by domain.Actor) (out RestoreReview, err error) {
 	var secret []domain.CaseID
-	err = a.view(by, a.right(domain.ReadStatus), func(tx domain.Tx) error {
+	reviewer, err := a.asReviewer(by)
+	if err != nil {
+		return out, err
+	}
+	err = a.view(reviewer, a.right(domain.ReadStatus), func(tx domain.Tx) error {
 		if out, err = reviewOf(tx); err == nil && out.Waits {
 			secret, err = a.secretCasesOf(tx, by)
 		}
 		return err
 	})
+	out.NeedsNoLink = answersForPrivacy(reviewer.Roles)
 	if err != nil || len(secret) == 0 {
 		return stored.ZeroOnError(out, err)
 	}
@@ -85,23 +92,39 @@ func (a *Accounts) RestoreReview(ctx context.Context, by domain.Actor) (out Rest
 
 func reviewOf(tx domain.Tx) (out RestoreReview, err error) {
 	s, on, err := suspensionOf(tx)
-	if out.Waits, out.Suspension = on, s.Suspension; err != nil || s.First.User == "" {
+	if err != nil {
 		return out, err
+	}
+	out.Waits, out.Suspension = on, s.Suspension
+	if s.First.User == "" {
+		return out, nil
 	}
 	first, err := getAccount(tx, s.First.User)
 	if err != nil {
 		return out, err
 	}
-	others, err := activeAccounts(tx, first.mayBeFollowedBy)
+	others, err := activeAccounts(tx, func(next account) bool { return s.mayFollow(first, next) })
 	if out.First = first.Name; len(others) == 0 {
 		out.Alone = s.First.At.Add(SecondAlone)
 	}
 	return out, err
 }
 
-// mayBeFollowedBy reports whether next may be the second person after first. Two admins IT do not
+// asReviewer returns by with the roles that count only for the review.
+func (a *Accounts) asReviewer(by domain.Actor) (domain.Actor, error) {
+	err := a.guard.ViewImpersonal(func(tx domain.Tx) error {
+		s, _, err := suspensionOf(tx)
+		by.Roles = slices.Concat(by.Roles, s.ReviewRoles[by.User])
+		return err
+	})
+	return by, err
+}
+
+// mayFollow reports whether next may be the second person after first. Two admins IT do not
 // suffice: neither knows who works with which case.
-func (first account) mayBeFollowedBy(next account) bool {
+func (s suspension) mayFollow(first, next account) bool {
+	first.Roles = slices.Concat(first.Roles, s.ReviewRoles[first.ID])
+	next.Roles = slices.Concat(next.Roles, s.ReviewRoles[next.ID])
 	admins := slices.Contains(first.Roles, domain.AdminIT) && slices.Contains(next.Roles, domain.AdminIT)
 	return next.ID != first.ID && next.Password != "" && mayConfirm(next.Roles) && !admins
 }
@@ -159,7 +182,7 @@ func (a *Accounts) openReview(tx domain.Tx, by domain.Actor, code string) (s sus
 	next, err2 := getAccount(tx, by.User)
 	state, err3 := reviewOf(tx)
 	alone := by.User == first.ID && !state.Alone.IsZero() && !a.clock().Before(state.Alone)
-	if err = errors.Join(err1, err2, err3); err == nil && !alone && !first.mayBeFollowedBy(next) {
+	if err = errors.Join(err1, err2, err3); err == nil && !alone && !s.mayFollow(first, next) {
 		err = domain.Forbidden.Because("somebody else has to use the second link, and one of the two is the kepala balai or the data protection officer")
 	}
 	return s, err
@@ -168,6 +191,10 @@ func (a *Accounts) openReview(tx domain.Tx, by domain.Actor, code string) (s sus
 // Entrances returns all that lets somebody in, for one of the two people. It uses nothing up. The
 // error is Forbidden, or Conflict if access is not suspended.
 func (a *Accounts) Entrances(ctx context.Context, by domain.Actor, code string) (list []Entrance, err error) {
+	by, err = a.asReviewer(by)
+	if err != nil {
+		return nil, err
+	}
 	by.StepUp = true // to look takes no proof
 	err = a.guardBy(a.mayReview).Read(ctx, by, reviewAct, "", func(r *domain.GuardedTx) error {
 		s, err := a.openReview(r, by, code)
@@ -186,6 +213,10 @@ func (a *Accounts) Entrances(ctx context.Context, by domain.Actor, code string) 
 //
 // The error is Invalid with the field "end", Forbidden, or Conflict if access is not suspended.
 func (a *Accounts) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewAnswer) (out RestoreReview, err error) {
+	by, err = a.asReviewer(by)
+	if err != nil {
+		return out, err
+	}
 	err = a.write(ctx, by, a.mayReview, reviewAct, func(r *domain.GuardedTx) error {
 		s, err := a.openReview(r, by, in.Code)
 		if err != nil {

@@ -121,8 +121,7 @@ func (a *Accounts) repeatEnd(tx domain.Tx, n revocation.Effect) (err error) {
 	return a.trail.Record(tx, lineOf(domain.Actor{Via: "node"}, "end access", domain.Done, what))
 }
 
-// repeatOnAccount closes it, or ends its sessions. Its roles are left to the review: without
-// the new ones nobody might be able to do that.
+// repeatOnAccount closes it, or ends its sessions. Its roles have a rule of their own: see StaffRules.
 func (a *Accounts) repeatOnAccount(tx domain.Tx, n revocation.Effect) (what string, err error) {
 	row, err := getAccount(tx, domain.UserID(n.ID))
 	era, _ := strconv.ParseUint(n.Says, 10, 64)

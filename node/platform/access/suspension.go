@@ -44,6 +44,10 @@ type suspension struct {
 
 	// HiddenAgain has the former groups of the cases that a repeated revocation has put into all groups.
 	HiddenAgain map[domain.CaseID][]domain.ConfidentialityGroup `json:"hiddenAgain,omitempty"`
+	// PeerAnswered is set once a backup peer has told which access has ended: see NotePeerAnswered.
+	PeerAnswered bool `json:"peerAnswered,omitempty"`
+	// ReviewRoles has the roles that a revocation has taken from the last head or IT admin. They count only for the review.
+	ReviewRoles map[domain.UserID][]domain.Role `json:"reviewRoles,omitempty"`
 }
 
 // reviewer is the first of the two.
@@ -89,7 +93,7 @@ func (t AuditTrail) suspend(tx domain.Tx, next Suspension) (codes []string, err 
 	if err != nil {
 		return nil, err
 	}
-	s := suspension{Suspension: next, HiddenAgain: before.HiddenAgain}
+	s := suspension{Suspension: next, HiddenAgain: before.HiddenAgain, ReviewRoles: before.ReviewRoles}
 	if again && before.Known.Before(s.Known) {
 		s.Known = before.Known
 	}
@@ -217,31 +221,52 @@ func noteNewToken(tx domain.Tx, t Token) error {
 var goesOn = map[domain.Action]bool{
 	domain.Register: true, domain.Find: true, ServeCounter: true, AnswerRequests: true, Outreach: true,
 	domain.ReadCase: true, domain.FollowUp: true, domain.AddToCase: true, domain.WriteCase: true, Assist: true,
-	domain.Assign: true, domain.Entrust: true, domain.PrepareAnswer: true, domain.Arrive: true,
+	domain.Assign: true, domain.Entrust: true, domain.PrepareAnswer: true, domain.Arrive: true, domain.BreakGlass: true,
 	domain.ReadStatus: true, domain.ManageNode: true, domain.ReadAudit: true, Watch: true,
 	ChooseKeepers: true, // only to allow all work on a node that is behind; the other use cases ask NotSuspended
 }
 
+// goesOnOnceAnswered are the acts that also go on once a backup peer has answered. A revocation can leave nobody on duty,
+// and a house without its nurse.
+var goesOnOnceAnswered = map[domain.Action]bool{domain.SetDuty: true}
+
+func goesOnDuringSuspension(act domain.Action, peerAnswered bool) bool {
+	return goesOn[act] || peerAnswered && goesOnOnceAnswered[act]
+}
+
 // checkSuspension narrows what the authorizer would allow. byException says that only a place in a team,
-// duty or an emergency allows it; of those, the narrow view of a team goes on, for the day's care.
+// duty or an emergency allows it. Until a backup peer has answered, those and grants give only the narrow view of care.
 func checkSuspension(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case, byException bool) error {
-	hides := act == domain.GrantSecrecy && c != nil // whoever went into hiding since must not wait, nor a "stop"
-	switch {
-	case tx == nil:
+	isConfidential := c != nil && c.NeedsGrant()
+	isRoutine := goesOn[act] && !byException && !isConfidential
+	if tx == nil || isRoutine {
 		return nil
-	case !goesOn[act] && !hides && !by.TakesBack, byException && act != Assist:
-		return NotSuspended(tx)
-	case c == nil || !c.NeedsGrant(), by.OnlyAdds && c.Lead == by.User, by.TakesBack:
+	}
+	s, on, err := suspensionOf(tx)
+	if !on {
+		return err
+	}
+	hides := act == domain.GrantSecrecy && c != nil // whoever went into hiding since must not wait, nor a "stop"
+	mayGoOn := goesOnDuringSuspension(act, s.PeerAnswered) || hides || by.TakesBack
+	showsNoFile := by.ForCare || act == domain.Entrust
+	switch {
+	case !mayGoOn:
+		return domain.Forbidden.Because(suspendedAct)
+	case s.PeerAnswered, showsNoFile:
+		return nil
+	case byException && act != Assist:
+		return domain.Forbidden.Because(suspendedAct)
+	case !isConfidential, by.OnlyAdds && c.Lead == by.User, by.TakesBack:
 		return nil
 	}
 	return checkSuspendedSecret(tx, *c)
 }
 
 // checkSuspendedSecret closes what is secret, also to its lead, unless the person was registered here
-// since the suspension.
+// since the suspension, or a backup peer has answered.
 func checkSuspendedSecret(tx domain.Tx, c domain.Case) error {
 	s, on, err := suspensionOf(tx)
-	if !on {
+	if !on || s.PeerAnswered {
 		return err
 	}
 	if c.Opened.IsZero() && c.ID != "" { // lists ask with a part of the case

@@ -95,13 +95,13 @@ func (a *Accounts) AddMember(ctx context.Context, by domain.Actor, id domain.Cas
 	m := TeamMember{User: in.User, As: in.As, Since: now, Until: in.Until.UTC(), By: by.User}
 	err := a.guard.WriteCase(ctx, by, domain.Assign, "team", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		row, err := getAccount(tx, in.User)
-		if err = cmp.Or(NotSuspended(tx), err); err != nil {
+		m.Narrow = !slices.ContainsFunc(row.Roles, readsCases)
+		if err = cmp.Or(checkNewHelper(tx, m.Narrow), err); err != nil {
 			return err
 		}
 		if row.Disabled || slices.Contains(row.Roles, domain.AdminIT) {
 			return domain.JoinFieldErrors(domain.FieldError{Field: "user", Words: "cannot help with a case"})
 		}
-		m.Narrow = !slices.ContainsFunc(row.Roles, readsCases)
 		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) && !slices.Contains(row.Roles, domain.Role(m.As)) {
 			return domain.JoinFieldErrors(domain.FieldError{Field: "as", Words: "is not the profession of this account"})
 		}

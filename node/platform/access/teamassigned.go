@@ -89,8 +89,8 @@ func (a Authorizer) MemberOf(tx domain.Tx, by domain.Actor, id domain.CaseID) (_
 	if isAdded {
 		var pending revocation.PendingList
 		pending, err = revocation.PendingFor(tx, id)
-		if pending.Says(table.Teams, string(by.User)) == "" {
-			places = append(places, added)
+		if place, stays := added.afterPending(pending, id); stays {
+			places = append(places, place)
 		}
 	}
 	if err == nil && ProfessionOf(by.Roles) != "" {

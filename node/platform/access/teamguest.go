@@ -16,7 +16,7 @@ func ProfessionOf(roles []domain.Role) domain.Role {
 
 // JoinAsGuest gives a colleague who is asked for something the narrow view of her profession, unless
 // she is in the team. It returns as what she helps. The caller has asked the authorizer, and ends it with
-// LeaveAsGuest. The error is Invalid with the field "to", or Forbidden while access is suspended.
+// LeaveAsGuest. The error is Invalid with the field "to", or Forbidden while a suspension waits for a backup peer.
 func JoinAsGuest(tx domain.Tx, id domain.CaseID, u domain.User, by domain.UserID, now time.Time) (domain.Role, error) {
 	m, found, err := teamMemberOf(tx, u.ID, id)
 	if err != nil {
@@ -32,7 +32,7 @@ func JoinAsGuest(tx domain.Tx, id domain.CaseID, u domain.User, by domain.UserID
 		}
 		return as, nil
 	}
-	if err := NotSuspended(tx); err != nil {
+	if err := checkNewHelper(tx, true); err != nil {
 		return "", err
 	}
 	if err := keepPastMember(tx, u.ID, id, now); err != nil {

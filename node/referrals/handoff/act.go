@@ -51,6 +51,9 @@ func (svc *Service) act(
 	// A user may withdraw or cancel a transfer even while their access is suspended after a restore from backup.
 	// That exception must not let them read more, so the result is built for viewer, which has only the user's ordinary rights.
 	viewer := by
+	if act == ledger.Receive {
+		by = svc.forArrival(by, id)
+	}
 	by.TakesBack = outbox.TakesBack(act)
 	// Withdrawing or cancelling is allowed even while this node cannot trust its copy of the ledger. The command then stays queued.
 	if !by.TakesBack {
@@ -89,7 +92,7 @@ func (svc *Service) act(
 		return referral.Handoff{}, err
 	}
 	svc.cfg.FailPoint("act.queued")
-	return shown, nil
+	return shownTo(by, shown), nil
 }
 
 // openForStep loads a transfer or referral for a step such as "accept". It fails if the user lacks the right to take that step, or if the

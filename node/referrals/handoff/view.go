@@ -29,7 +29,7 @@ func (svc *Service) writeAndShow(
 		h.OwnSheet = needsOwnSheet(r, h)
 		return err
 	})
-	return stored.ZeroOnError(h, err)
+	return stored.ZeroOnError(shownTo(by, h), err)
 }
 
 // needsOwnSheet also goes by what the sender has said, because the case may not be here yet.
@@ -50,6 +50,9 @@ func (svc *Service) AddNote(
 	note := referral.HandoffNote{NewHandoffNote: in, By: svc.cfg.Balai, At: svc.records.Now()}
 	if in.Kind == referral.NoteArrived && in.When.IsZero() {
 		note.When = note.At
+	}
+	if in.Kind == referral.NoteArrived {
+		by = svc.forArrival(by, id)
 	}
 	var h referral.Handoff
 	err := svc.cfg.WriteVia(ctx, by, domain.PrepareAnswer, "handoff note", func(r *domain.GuardedTx) error {
@@ -72,7 +75,7 @@ func (svc *Service) AddNote(
 		h.OwnSheet = needsOwnSheet(r, h)
 		return err
 	})
-	return stored.ZeroOnError(h, err)
+	return stored.ZeroOnError(shownTo(by, h), err)
 }
 
 // openForNote checks the right to write a note. A nurse may say that the person is back, without reading the handoff.
@@ -140,6 +143,8 @@ func (svc *Service) Read(ctx context.Context, by domain.Actor, id domain.Handoff
 }
 
 func (svc *Service) get(ctx context.Context, by domain.Actor, id domain.HandoffID, opened bool) (referral.Handoff, error) {
+	by = svc.forArrival(by, id)
+	opened = opened && !by.ForCare // nobody has read what the other balai wrote
 	return svc.writeAndShow(ctx, by, domain.ReadCase, "handoff", id, func(r *domain.GuardedTx, rec record.Record) error {
 		if err := svc.permissions.OpenToRead(r, by, rec); err != nil || !opened {
 			return err

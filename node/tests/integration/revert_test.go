@@ -379,7 +379,7 @@ func TestTeamKeepsCareOfConfidentialResidentDuringSuspension(t *testing.T) {
 			n.reads(login, "/houses/"+n.house+"/shift", "Zqsumirah")
 			n.finds(login+"'s page", pageOf(t, r.Balai, login, "/dampingan/"+n.id), "Zqsumirah", "Zqalergi")
 		}
-		n.reads("worker", "/cases/"+n.id, "!Zqsumirah")
+		n.reads("worker", "/cases/"+n.id, "Zqsumirah") // a backup peer has answered, and has not taken the case from its lead
 		for _, login := range []string{"stranger", "teacher", "supervisor"} {
 			for _, path := range []string{"/cases/" + n.id + "/medicines", "/assisted/" + n.id, "/houses/" + n.house + "/shift"} {
 				n.reads(login, path, "!Zq")

@@ -136,7 +136,6 @@ func testARestoreLetsNobodyBackInUnseen(t *testing.T) {
 		"a secret case, by grant":    errOf(dismissed.GetCase(ctx, w.secret)),
 		"a secret case, by its lead": errOf(worker.GetCase(ctx, w.secret)),
 		"a note with a grant":        errOf(dismissed.AddNote(ctx, w.secret, client.NoteInput{Kind: "progress", Text: "x"})),
-		"an emergency":               errOf(w.SignIn("colleague").BreakGlass(ctx, w.plain, client.NewGlass{Reason: "lainnya", Why: strings.Repeat("darurat ", 4)})),
 		"an export":                  errOf(head.ArchiveCase(ctx, w.plain, client.ArchiveCaseInput{Kind: "whole"})),
 		"a backup":                   errOf(admin.Backup(ctx, client.BackupInput{})),
 		"a new account":              errOf(admin.CreateUser(ctx, client.NewUser{Login: "boneka", Name: "Boneka", Roles: []string{"pekerja sosial"}})),

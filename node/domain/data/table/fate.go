@@ -118,6 +118,7 @@ var _ = fates(
 	stay("only the balai that made a change takes it back", Changes),
 	stay("they belong to the reports of this balai, and its last backup keeps them",
 		AidChanges, CountedAsErased, ErasedCounts, RegisterHistory),
+	stay("they name this balai's staff and units", LostAccess),
 	stay("they describe this balai's own register", RegisterRows, MadeConfidential),
 	stay("a question to other balai ends when its case moves",
 		Inquiries, InquiryIndex, HeardInquiries, TracingQuestions, TracingNotices, TracingContacts, TracingMatters, TracingHeard),

@@ -58,6 +58,8 @@ var _ = settings(
 	Setting{ID: "not kept: no heard ", Prefix: true, Row: "revocation.Record"},
 	Setting{ID: "not kept: no stale ", Prefix: true, Row: "revocation.Record"},
 	Setting{ID: "not kept: pending revocations ", Prefix: true, Row: "revocation.PendingList"},
+	Setting{ID: "lost arrival ", Prefix: true, Row: "revocation.Arrival"},
+	Setting{ID: "deferred revocations ", Prefix: true, Row: "[]revocation.Deferred"},
 	Setting{ID: "salt of noes", Row: "string"},
 	Setting{ID: "takeover of revocations", Row: "peerbackup.takeover"},
 	Setting{ID: "revocation list use ", Prefix: true, Row: "datarights.listUse"},

@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
+	"serasi/node/platform/access"
 	"serasi/node/platform/store"
 	"serasi/node/server/datadir"
 )
@@ -76,6 +77,9 @@ func (l *revocationList) beginTakeover(ctx context.Context) error {
 
 // noteRestoreHeard tells the first start of a restored folder that a peer has given its list.
 func noteRestoreHeard(ctx context.Context, f *datadir.Folder) error {
+	if err := notePeerAnswered(ctx, f, access.PeerAnswer{}); err != nil { // any copy is from before the restore
+		return err
+	}
 	return f.SaveSetting(ctx, takeoverRow, takeover{Previous: f.ID.Raft.String(), HadCopy: true})
 }
 

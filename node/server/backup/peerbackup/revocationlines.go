@@ -182,13 +182,18 @@ type laneRevocations struct {
 	sent   int                        // it has so many of this node's lines from the first on
 	beyond map[name]revocation.Record // and these, which may not be in the list yet
 	full   bool
+
+	hasUnreadable bool // it has lines that are torn, or sealed with another key
 }
 
 // hearRevocations reads the backup peer's file only if that is not simply the beginning of this node's list.
 func (l *lane) hearRevocations(ctx context.Context, there tally, newest link) error {
 	list := l.service.revocations.Load()
-	if list == nil || l.revocations.known && l.revocations.tally == there {
+	if list == nil {
 		return nil
+	}
+	if l.revocations.known && l.revocations.tally == there {
+		return list.noteAnswer(ctx, newest, l.revocations.hasUnreadable)
 	}
 	from := source{l.peer, newest}
 	count, found := list.beginning(there.Sum)
@@ -204,7 +209,11 @@ func (l *lane) hearRevocations(ctx context.Context, there tally, newest link) er
 	if err == nil {
 		err = list.noteHeard(ctx, from)
 	}
-	l.revocations = laneRevocations{known: err == nil, tally: there, sent: count, beyond: lines}
+	hasUnreadable := !found && sumOf(lines) != there.Sum
+	if err == nil {
+		err = list.noteAnswer(ctx, newest, hasUnreadable)
+	}
+	l.revocations = laneRevocations{known: err == nil, tally: there, sent: count, beyond: lines, hasUnreadable: hasUnreadable}
 	loop.Wake(l.service.writes.bell)
 	return err
 }

@@ -348,11 +348,12 @@ func (l *revocationList) repeatHeard(ctx context.Context) (rows []revocation.Eff
 	})
 	var done []revocation.Record
 	var overtaken []revocation.Effect
-	for row, all := range heard {
+	for _, row := range slices.SortedFunc(maps.Keys(heard), revocation.ArrivalsFirst) {
+		all := heard[row]
 		newest := slices.MaxFunc(all, byAge)
 		later := l.isLater(newest)
-		if later && newest.Says != "" {
-			if failed := l.apply(ctx, newest.Effect); failed != nil {
+		if later {
+			if failed := l.applyOrDefer(ctx, newest.Effect); failed != nil {
 				if !errors.Is(failed, revocation.ErrAwaitsReview) {
 					err = cmp.Or(err, failed)
 				}
@@ -368,7 +369,8 @@ func (l *revocationList) repeatHeard(ctx context.Context) (rows []revocation.Eff
 	}
 	// What was repeated is listed even if another row failed.
 	addErr := l.add(ctx, done)
-	return rows, errors.Join(err, addErr)
+	deferredErr := l.repeatDeferred(ctx)
+	return rows, errors.Join(err, addErr, deferredErr)
 }
 
 // apply carries e out, or notes for doctor that it could not.

@@ -47,8 +47,7 @@ func (v *pageRequest) showReview(f *ui.Form) error {
 	var list []access.Entrance
 	refusal := ""
 	code := v.CookieValue(v.reviewCookie())
-	needsNoLink := slices.Contains(v.By.Roles, domain.Head) || slices.Contains(v.By.Roles, domain.DPO)
-	if state.Waits && (code != "" || needsNoLink) {
+	if state.Waits && (code != "" || state.NeedsNoLink) {
 		list, err = v.Accounts.Entrances(v.Ctx, v.By, code)
 		if errors.Is(err, domain.Forbidden) {
 			refusal = v.ErrorText(err)

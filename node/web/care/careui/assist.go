@@ -85,8 +85,8 @@ func (v *pageRequest) showBrief(f *ui.Form) error {
 		f = web.FormTo(paths.Brief(b.Case))
 		f.Draft, f.Case = ownNoteDraft(""), b.Case
 	}
-	replacesFile := v.By.Suspended && v.May(domain.WriteCase) // a confidential file is closed, also to its lead
-	if b.As == staffing.Nurse || b.GivesDoses || replacesFile {
+	leadsDuringSuspension := v.By.Suspended && v.May(domain.WriteCase) // the review page has led them here for the chart
+	if b.As == staffing.Nurse || b.GivesDoses || b.ReplacesFile || leadsDuringSuspension {
 		if part.medicines, err = v.medicinesIfAllowed(); err != nil {
 			return err
 		}
@@ -100,6 +100,12 @@ func (v *pageRequest) showBrief(f *ui.Form) error {
 	props := ui.PageProps{Title: i18n.Dotted(v.T("assist.nav"), b.Number), OwnHead: true, Form: sent}
 	props = careparts.InBrief(v.PageRequest, props, b)
 	return v.Show(props, briefBody(v, f, b, part))
+}
+
+// bedStep is the step by which the reader of a brief that replaces the file gives a bed, or another one.
+func bedStep(b caseload.Brief) stayStep {
+	step, _ := domain.First(staySteps, func(s stayStep) bool { return s.living == (b.House != "") })
+	return step
 }
 
 func (v *pageRequest) correctionLink(n caseload.BriefNote) []ui.NavItem {

@@ -12,6 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
@@ -220,6 +221,12 @@ func briefBody(v *pageRequest, f *ui.Form, b caseload.Brief, part ownPart) templ
 				templ_7745c5c3_Err = ui.Hint(v.T("assist.narrow")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
+				}
+				if b.ReplacesFile && v.May(domain.AddToCase) {
+					templ_7745c5c3_Err = ui.WayBack(v.CasePath("hunian/"+bedStep(b).path), v.T("care.stay."+bedStep(b).words)).Render(ctx, templ_7745c5c3_Buffer)
+					if templ_7745c5c3_Err != nil {
+						return templ_7745c5c3_Err
+					}
 				}
 				return nil
 			})

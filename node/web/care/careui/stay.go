@@ -156,7 +156,11 @@ func (v *pageRequest) saveStay(step stayStep) error {
 	if both, stale := domain.BothVersions(err); stale {
 		return v.stayForm(step, f, v.bothStays(both))
 	}
-	return v.Finish(f, err, func(f *ui.Form) error { return v.stayForm(step, f, nil) }, v.CasePath(stayPlace), v.T("care.saved"))
+	next := v.CasePath(stayPlace)
+	if v.By.AwaitsPeer() { // the file may be closed, and its first page then leads to the narrow view of care
+		next = v.CasePath()
+	}
+	return v.Finish(f, err, func(f *ui.Form) error { return v.stayForm(step, f, nil) }, next, v.T("care.saved"))
 }
 
 // bothStays is where somebody lives by what a colleague wrote meanwhile, beside

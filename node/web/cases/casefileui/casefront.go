@@ -12,6 +12,7 @@ import (
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/format"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/referralparts"
 	"serasi/node/web/ui"
 )
@@ -23,6 +24,9 @@ const (
 )
 
 func (v *pageRequest) casePage() error {
+	if v.Cases.Assistance().ReplacesFile(v.By, v.CaseID()) {
+		return v.Redirect(paths.Brief(v.CaseID()))
+	}
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
