@@ -1,7 +1,7 @@
 // Package datadir opens a node's data directory: its settings, root key, database and identity.
 //
 // Only this package opens the database. A running node, or a command that works on
-// a stopped one, gets one Folder from Create, Open or Restore, passes it to whatever
+// a stopped one, gets one Folder from Create, Open or LoadBackup, passes it to whatever
 // needs it, and closes it.
 package datadir
 

@@ -73,7 +73,8 @@ func (f *Folder) finishCutRestore() error {
 	return f.finishRestore(context.Background(), access.AfterBackup, restored.Backup)
 }
 
-// suspend also forgets the old disk. Else the first start would find a copy, and replace the links.
+// suspend also forgets the old disk. Otherwise NoticeCopy would take the restored folder for
+// a copied one at its first start, suspend access again, and so void the links of the review.
 func (f *Folder) suspend(ctx context.Context, cause string, known time.Time) error {
 	return f.DB.Update(ctx, func(tx domain.Tx) (err error) {
 		f.ReviewCodes, err = f.Trail().Suspend(tx, cause, known)

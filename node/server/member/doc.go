@@ -10,13 +10,12 @@
 //	init.go        the node draws its keys, and founds a federation or asks to join one
 //	admission.go   a member invites it and files its request; the newcomer waits
 //	motions.go     officers admit it; later they may suspend or revoke it
-//	signing.go     what an officer checks before signing
 //	council.go     who the officers are, for texts that they sign outside the ledger
 //	runtime.go     the admitted node opens port, ledger and gossip
 //	trust.go       each node trusts the keys in the ledger, and cuts off revoked ones
 //	rotate.go      the node replaces a key
 //	previouskey.go it ends its previous TLS key
-//	restore.go     it returns from a backup, or with new keys after a revocation
+//	reincarnate.go it returns from a backup, or with new keys after a revocation
 //	repair.go      it checks its ledger, and rebuilds a damaged one
 //	rejoin.go      it returns after it lost its raft files
 //	renew.go       it tells the ledger that it has returned
@@ -24,7 +23,7 @@
 //	recover.go     one survivor goes on after most voters are lost
 //	leave.go       the balai leaves
 //
-// Init, Join, Restore, Move, Rejoin and Recover work on a stopped node. A running node
+// Init, Join, ComeBack, Move, Rejoin and Recover work on a stopped node. A running node
 // has one Member, which has a FederationRuntime once the officers have admitted it. The other
 // files serve these two:
 //

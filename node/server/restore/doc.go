@@ -1,6 +1,7 @@
 // Package restore brings a balai's node back in an empty data folder, from a backup file or from the copy at its backup peers.
 //
-// [Run] is the only entry. The commands restore, init --from and join --from call it, and so do the tests of whole nodes.
+// Only [Run] builds such a folder. The commands restore, init --from and join --from call it, and so do the tests of whole nodes.
+// [Inspect] changes nothing: it tells the command what a file holds, before the admin decides.
 // Two packages below it serve the same command. Package restoreplan decides what a loss needs, of which Run is one step.
 // Package repair fixes a damaged database in place, and needs no new folder.
 //
@@ -19,14 +20,16 @@
 // # A lost disk
 //
 // The IT admin runs serasi restore on an empty machine, with the recovery sheet and an invitation. The command's loop
-// (restorecmd in cmd/serasi) asks restoreplan.Choose for the next step, gets Fetch, and calls Run. takeSteps in restore.go then does this:
+// (restorecmd in cmd/serasi) asks restoreplan.Choose for the next step, and gets Fetch. Each such step is a command of its
+// own, so that it can run as a systemd unit; this one is restore again (nodecmd), which calls Run. takeSteps in restore.go then does this:
 //
 //  1. Find the sources, sources.go. loadApplication draws new keys, or loads those of an earlier try (application.go).
 //     If there is a file, unpackFile fills the folder from it, and askWithKeysOfFile asks the members whether they have more.
 //  2. Choose, choose.go. The facts from step 1 give the method. Without a file it is newestAfterApproval.
 //  3. Build the folder, build.go. awaitApproval saves the keys, files the application and waits for the officers.
-//     findCopies asks all members what they have. takeNewest downloads the copy that reaches furthest, and replays it
-//     into a new database. Package datadir skips the case numbers that lost work may have used, and suspends access.
+//     findCopies asks all members what they have. takeNewest downloads the copy that reaches furthest. Unless a file has
+//     all of it, it replays that copy into a new database.
+//     Package datadir skips the case numbers that lost work may have used, and suspends access.
 //  4. Reapply revocations, revocations.go. The lists of the backup peers are stored in the folder.
 //  5. Take over saved work, savedwork.go. A lost disk leaves no former folder, so there is none.
 //  6. Rejoin, rejoin.go. The folder gets the new keys and a new incarnation. It has no ledger yet.
@@ -38,7 +41,7 @@
 //   - It edits no case that the ledger knows until it has read what became of it. A case may have left after the backup,
 //     and one that has arrived is fetched again (restore.go and applyrestored.go in package handoff).
 //   - It carries out the stored revocations, and asks the backup peers that were silent (revocations.go in peerbackup).
-//   - Two people open their links and confirm each account. That ends the suspension (review.go in package access).
+//   - Two people open their links, and tick the access that must not return. That ends the suspension (review.go in package access).
 //
 // # A revert
 //
@@ -59,6 +62,7 @@
 // # When a restore is interrupted
 //
 // Run first writes a marker into datadir.RestoreFolder, and no node starts from a folder that has it. That folder also
-// keeps the new keys and every downloaded piece. The next try deletes everything else and takes all steps again, so
-// no step needs to know how far an earlier try came. It needs no second approval, and downloads nothing twice.
+// keeps the new keys and the downloads. The command deletes everything else (clearCutRestore in nodecmd), and the next
+// try takes all steps again, so no step needs to know how far an earlier try came. It needs no second approval. It
+// downloads again only the documents that an interrupted replay had already moved into the database.
 package restore

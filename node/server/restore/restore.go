@@ -70,8 +70,8 @@ type Result struct {
 	dir string
 }
 
-// Run builds a node in the empty folder cfg.Dir from the newest state that it can get. After a failure, call it again:
-// approved keys and fetched pieces are kept in datadir.RestoreFolder.
+// Run builds a node in the empty folder cfg.Dir from the newest state that it can get. After a failure, delete
+// all in that folder but datadir.RestoreFolder, which keeps approved keys and downloads, and call Run again.
 //
 // The node cannot start until the caller has saved its settings and called [Result.Finish].
 func Run(ctx context.Context, cfg datadir.Config, request Request) (Result, error) {
@@ -91,7 +91,7 @@ func Run(ctx context.Context, cfg datadir.Config, request Request) (Result, erro
 	return r.result, nil
 }
 
-// takeSteps is the whole restore. Each step has a file of its name.
+// takeSteps is the whole restore. The package comment names the file of each step.
 func (r *run) takeSteps(ctx context.Context) error {
 	found, err := r.findSources(ctx)
 	if err != nil {

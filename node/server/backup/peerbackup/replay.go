@@ -110,7 +110,7 @@ func hasAll(file *datadir.Folder, was chain, g generation) bool {
 func noteOrigin(ctx context.Context, f *datadir.Folder, g generation, givenUp []position, signers []ed25519.PublicKey) (err error) {
 	now := g.chain()
 	now.Signers = signers
-	if len(givenUp) > 0 { // they come last: the first tells which ranks are past
+	if len(givenUp) > 0 { // these go last, because oldestRank reads the first entry
 		now.Past = slices.Concat(now.Past, []position{now.position}, givenUp)
 		err = f.SaveSetting(ctx, hashesRow, batchHashes{}) // they would contradict what was given up
 	} else {
