@@ -120,8 +120,8 @@ func (a *application) load() error {
 		text = a.unseal(saved)
 	}
 	if json.Unmarshal(text, &a.Applicant) != nil {
-		return domain.Invalid.Because(
-			"the keys that an earlier try saved do not open: repeat the command with the root key or passphrase of that try, or with a new invitation")
+		return domain.Invalid.Because("the keys that an earlier try saved do not open: " +
+			"repeat the command with the root key or passphrase of that try, or with a new invitation")
 	}
 	a.saved = saved.Saved
 	return nil
