@@ -2432,6 +2432,8 @@ type Erasure struct {
 	Gone          time.Time `json:"gone,omitzero"` // When the last backup that holds it has aged out
 	Dropped       time.Time `json:"dropped,omitzero"`
 	FormerFolders []string  `json:"formerFolders,omitempty"` // Once done: folders that a restore set aside, which may hold the person
+	AwaitsRepair  bool      `json:"awaitsRepair,omitempty"`  // It was done on a damaged database. The search is repeated after the repair
+	Returned      time.Time `json:"returned,omitzero"`       // Since when traces that a repair brought back wait to be spared or confirmed
 	Traces        []Trace   `json:"traces,omitempty"`        // While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared
 	Shown         []string  `json:"shown,omitempty"`         // Ids of the traces that may be erased. Confirming gets 409 once if another has come
 	Spared        []string  `json:"spared,omitempty"`        // Ids of those that stay

@@ -167,7 +167,7 @@ func (n *Node) openPrivacy() (err error) {
 		Shred:           n.folder.DB.Shred,
 		Zone:            n.folder.Zone,
 		TableHooks:      n.tableHooks,
-		Damaged:         n.folder.DamagedCases,
+		Damaged:         func() bool { return n.folder.DB.Damage() != nil },
 		RemoveFromIndex: n.dropFromIndexes,
 	})
 	if err != nil {
@@ -183,7 +183,7 @@ func (n *Node) openDataRights() (err error) {
 		Cases:       n.cases,
 		Courier:     n.peerQueue,
 		Shares:      feature.SharesOf(n.featuresInHookOrder()...),
-		TableHooks:  n.tableHooks,
+		EraseLinked: n.privacy.EraseLinked,
 		AskErasure:  n.privacy.AskErasure,
 		Office:      n.letters,
 		PartnerName: partnerName,

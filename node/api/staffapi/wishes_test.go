@@ -50,8 +50,8 @@ func (w *world) newNotices() *datarights.Service {
 	s, err := datarights.New(datarights.Config{
 		Base:  feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID},
 		Cases: w.cases, Courier: post, Shares: hospital{}.Shares(), AskErasure: w.newPrivacy().AskErasure,
-		TableHooks: func() feature.TableHookList { return nil },
-		Office:     noticeOffice{}, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
+		EraseLinked: w.newPrivacy().EraseLinked,
+		Office:      noticeOffice{}, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
 		Signer:      revocation.Signer{Origin: "SRK", Key: ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))},
 		KeyWasValid: func(domain.BalaiCode, ed25519.PublicKey, time.Time) bool { return true },
 	})

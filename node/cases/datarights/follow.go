@@ -205,11 +205,7 @@ func (s *Service) erasing(ctx context.Context, tx domain.Tx, r row) (func() erro
 	}
 	return func() error {
 		if len(left) > 0 {
-			more, err := s.cfg.TableHooks().Erase(ctx, s.cfg.Store, nil, nil, links...)
-			if err == nil {
-				err = s.cfg.Shred(ctx, append(keys, more...)...)
-			}
-			if err != nil {
+			if err := s.cfg.EraseLinked(ctx, r.ID, links, keys); err != nil {
 				markErr := s.change(ctx, r.ID, markFailed)
 				return errors.Join(err, markErr)
 			}

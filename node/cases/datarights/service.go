@@ -36,10 +36,11 @@ import (
 // Config is what a Service needs. All but Shares and Poll is required.
 type Config struct {
 	feature.Base
-	Cases      *caseload.Cases
-	Courier    *peerqueue.Courier
-	Shares     []feature.Share
-	TableHooks func() feature.TableHookList
+	Cases   *caseload.Cases
+	Courier *peerqueue.Courier
+	Shares  []feature.Share
+	// EraseLinked erases the rows that link to some ids, and some owners, for the request with that id.
+	EraseLinked func(ctx context.Context, id string, links, owners []string) error
 	// AskErasure is the first step of the two people who erase.
 	AskErasure func(context.Context, domain.Actor, domain.CaseID, privacy.NewErasure) (privacy.Erasure, error)
 	Office     Office
@@ -74,7 +75,7 @@ type Service struct {
 // New returns the service, and has the courier bring it the words of other balai.
 func New(cfg Config) (*Service, error) {
 	err := domain.Lacking("wishes", map[string]bool{
-		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Keepers": cfg.TableHooks == nil,
+		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "EraseLinked": cfg.EraseLinked == nil,
 		"AskErasure": cfg.AskErasure == nil, "Office": cfg.Office == nil, "PartnerName": cfg.PartnerName == nil,
 		"Signer": cfg.Signer.Key == nil, "KeyWasValid": cfg.KeyWasValid == nil,
 	})

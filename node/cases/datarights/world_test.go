@@ -142,8 +142,8 @@ func (w *world) add(code domain.BalaiCode) *balai {
 	}))
 	b.service = must(datarights.New(datarights.Config{
 		Base: base, Cases: b.cases, Courier: b.courier, Shares: b.Shares(), AskErasure: b.privacy.AskErasure,
-		TableHooks: func() feature.TableHookList { return nil },
-		Office:     b, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
+		EraseLinked: b.privacy.EraseLinked,
+		Office:      b, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
 		Signer: signerOf(code),
 		KeyWasValid: func(code domain.BalaiCode, key ed25519.PublicKey, _ time.Time) bool {
 			return key.Equal(signerOf(code).Key.Public())

@@ -80,15 +80,19 @@ func (p *Service) showTraces(ctx context.Context, by domain.Actor, id string) (e
 		}
 	}
 	if err == nil && news {
-		err = p.changeErasure(ctx, by, id, "shown", func(stored *Erasure) { stored.Shown = e.Shown })
+		err = p.changeErasure(ctx, by, id, "shown", Erasure.Open, func(stored *Erasure) { stored.Shown = e.Shown })
 	}
 	return e, news, err
 }
 
 // addTraces is for those who decide an erasure. It searches anew, for a row may have come since.
 func (p *Service) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err error) {
-	if !e.Open() || !p.authorizer.Ever(by, domain.Erase) {
+	if !e.AwaitsDecision() || !p.authorizer.Ever(by, domain.Erase) {
 		return nil
+	}
+	if e.AwaitsReview() {
+		e.Traces, err = p.searchHooks().TracesAmong(domain.UnguardedTx(tx), e.Shown, e.Spared)
+		return err
 	}
 	found, err := p.inspect(tx, *e, true)
 	e.Traces, e.Owed = found.traces, found.owed(*e)
@@ -101,7 +105,7 @@ func (p *Service) Spare(ctx context.Context, by domain.Actor, id string, in Spar
 	if len(in.Traces) > domain.MaxRows || slices.ContainsFunc(in.Traces, func(s string) bool { return !domain.IsID(s) }) {
 		return e, domain.JoinFieldErrors(domain.FieldError{Field: "traces", Words: "is not in the list"})
 	}
-	err = p.changeErasure(ctx, by, id, "spared", func(stored *Erasure) { stored.Spared = in.Traces; e = *stored })
+	err = p.changeErasure(ctx, by, id, "spared", Erasure.AwaitsDecision, func(stored *Erasure) { stored.Spared = in.Traces; e = *stored })
 	if err == nil {
 		err = p.viewErasures(by, func(tx domain.Tx) error { return p.addTraces(tx, by, &e) })
 	}
@@ -167,13 +171,17 @@ func putErasure(tx domain.Tx, e Erasure) error {
 // ConfirmErasure is the second of the two people. The cases are erased with
 // their keys before it returns; only backups made before still hold them, until
 // the day the certificate names. If it fails half-way, it is done by the next
-// FinishErasures. The error is Conflict, NotFound or Forbidden.
+// FinishErasures. For an erasure that AwaitsReview, it erases the traces that are not spared.
+// The error is Conflict, NotFound or Forbidden.
 func (p *Service) ConfirmErasure(ctx context.Context, by domain.Actor, id string) (Erasure, error) {
 	e, news, err := p.showTraces(ctx, by, id)
 	if news && err == nil {
 		return Erasure{}, domain.Conflict.Because("something that bears this name has come since this was asked; look at the erasure again, then confirm")
 	} else if err != nil && !errors.Is(err, domain.Forbidden) { // a refusal comes again below, with its line
 		return Erasure{}, err
+	}
+	if e.AwaitsReview() {
+		return p.confirmReturned(ctx, by, id)
 	}
 	err = p.guard.WriteVia(ctx, by, domain.Erase, "confirmed", func(r *domain.GuardedTx) (err error) {
 		r.Line.Why = "erasure " + id
@@ -183,39 +191,41 @@ func (p *Service) ConfirmErasure(ctx context.Context, by domain.Actor, id string
 		if e, err = getErasure(r, id); err != nil {
 			return err
 		}
-		if !e.Open() {
-			return domain.Conflict.Because("this was decided already")
-		}
-		if e.AskedBy == by.User {
-			return domain.Forbidden.Because("a second person has to confirm what you asked for")
-		}
-		if len(e.Cases) == 0 {
-			return domain.Conflict.Because("there is nothing left to erase")
-		}
-		all, err := p.casesWith(r, by, e.Cases[0])
-		if err != nil {
-			return err
-		}
-		// A case that was opened since is not part of what was asked.
-		if len(all) != len(e.Cases) {
-			return domain.Conflict.Because("the person has other cases than when this was asked; ask again")
-		}
-		e.Confirmed, e.Second = p.clock().UTC(), by.User
-		if err := p.refuseBeforeRepair(e); err != nil {
-			return err
-		}
-		if err := p.settleDebts(r, e); err != nil {
-			return err
-		}
-		if err := putErasure(r, e); err != nil {
-			return err
-		}
-		return feature.Raise(p.facts, r, feature.SubjectNotice{Kind: feature.Erasure, Cases: all, Local: e.Reason == revocation.ErasedAfterTerm})
+		return p.confirm(r, by, &e)
 	})
 	if err != nil {
 		return Erasure{}, err
 	}
 	return p.finishErasure(ctx, e)
+}
+
+// confirm stores the second person's decision, if e is still as it was asked.
+func (p *Service) confirm(r *domain.GuardedTx, by domain.Actor, e *Erasure) error {
+	if !e.Open() {
+		return domain.Conflict.Because("this was decided already")
+	}
+	if e.AskedBy == by.User {
+		return domain.Forbidden.Because("a second person has to confirm what you asked for")
+	}
+	if len(e.Cases) == 0 {
+		return domain.Conflict.Because("there is nothing left to erase")
+	}
+	all, err := p.casesWith(r, by, e.Cases[0])
+	if err != nil {
+		return err
+	}
+	// A case that was opened since is not part of what was asked.
+	if len(all) != len(e.Cases) {
+		return domain.Conflict.Because("the person has other cases than when this was asked; ask again")
+	}
+	e.Confirmed, e.Second = p.clock().UTC(), by.User
+	if err := p.settleDebts(r, *e); err != nil {
+		return err
+	}
+	if err := putErasure(r, *e); err != nil {
+		return err
+	}
+	return feature.Raise(p.facts, r, feature.SubjectNotice{Kind: feature.Erasure, Cases: all, Local: e.Reason == revocation.ErasedAfterTerm})
 }
 
 // finishErasure erases what two people decided. It may be done again. If it fails, the cases stay closed to everybody.
@@ -228,8 +238,7 @@ func (p *Service) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err 
 			err = errors.Join(err, markErr)
 		}
 	}()
-	stays := func(trace string) bool { return !slices.Contains(e.Shown, trace) || slices.Contains(e.Spared, trace) }
-	owners, err := p.cfg.TableHooks().Erase(ctx, p.store, e.Cases, stays)
+	owners, err := p.eraseBesideCases(ctx, &e)
 	if err != nil {
 		return e, fmt.Errorf("erase what lies beside the cases: %w", err)
 	}
@@ -249,25 +258,23 @@ func (p *Service) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err 
 		}
 		e.Done, e.Shown, e.Spared = p.clock().UTC(), nil, nil
 		e.Gone = e.Done.Add(BackupsKept)
-		line := domain.AuditEntry{
-			Via:     "node",
-			Act:     string(domain.Erase),
-			What:    "done",
-			Outcome: domain.Done,
-			Why:     "erasure " + e.ID,
-		}
 		if err := putErasure(tx, e); err != nil {
 			return err
 		}
 		if err := revocation.Clear(tx, pending.Effect); err != nil {
 			return err
 		}
-		if err := p.trail.Record(tx, line); err != nil {
+		if err := p.recordDone(tx, e); err != nil {
 			return err
 		}
 		return addFormerFolders(tx, &e)
 	})
 	return e, err
+}
+
+func (p *Service) recordDone(tx domain.Tx, e Erasure) error {
+	line := domain.AuditEntry{Via: "node", Act: string(domain.Erase), What: "done", Outcome: domain.Done, Why: "erasure " + e.ID}
+	return p.trail.Record(tx, line)
 }
 
 // addFormerFolders names on a receipt what the erasure has not reached. The names are never stored with it,
@@ -279,7 +286,7 @@ func addFormerFolders(tx domain.Tx, e *Erasure) (err error) {
 	return err
 }
 
-// FinishErasures does what two people decided and a crash cut short. The node
+// FinishErasures does what two people decided and a crash cut short, and erases what a repair has brought back. The node
 // calls it when it starts.
 func (p *Service) FinishErasures(ctx context.Context) error {
 	var all []Erasure
@@ -293,15 +300,19 @@ func (p *Service) FinishErasures(ctx context.Context) error {
 			err = errors.Join(err, failed)
 		}
 	}
-	return err
+	searchErr := p.searchAfterRepair(ctx)
+	return errors.Join(err, searchErr)
 }
 
 // DropErasure takes back what was asked and not confirmed. It needs the right to erase.
 func (p *Service) DropErasure(ctx context.Context, by domain.Actor, id string) error {
-	return p.changeErasure(ctx, by, id, "dropped", func(e *Erasure) { e.Dropped, e.Shown, e.Spared = p.clock().UTC(), nil, nil })
+	drop := func(e *Erasure) { e.Dropped, e.Shown, e.Spared = p.clock().UTC(), nil, nil }
+	return p.changeErasure(ctx, by, id, "dropped", Erasure.Open, drop)
 }
 
-func (p *Service) changeErasure(ctx context.Context, by domain.Actor, id, what string, change func(*Erasure)) error {
+func (p *Service) changeErasure(
+	ctx context.Context, by domain.Actor, id, what string, mayChange func(Erasure) bool, change func(*Erasure),
+) error {
 	by.TakesBack = true // it erases nothing, so it need not wait for an access review
 	return p.guard.WriteVia(ctx, by, domain.Erase, what, func(r *domain.GuardedTx) error {
 		if err := cmp.Or(p.accounts.MayErase(r, by), r.May(domain.KeepPrivacy, nil)); err != nil {
@@ -311,14 +322,16 @@ func (p *Service) changeErasure(ctx context.Context, by domain.Actor, id, what s
 		if err != nil {
 			return err
 		}
-		if !e.Open() {
+		if !mayChange(e) {
 			return domain.Conflict.Because("this was decided already")
 		}
 		change(&e)
-		if _, err := touchRequestsToErase(r, e.Cases...); err != nil {
-			return err
-		}
 		r.Line.Why = "erasure " + id
+		if e.Done.IsZero() { // else the cases and their requests are gone
+			if _, err := touchRequestsToErase(r, e.Cases...); err != nil {
+				return err
+			}
+		}
 		return putErasure(r, e)
 	})
 }

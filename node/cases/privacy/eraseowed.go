@@ -1,11 +1,13 @@
 package privacy
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
@@ -13,8 +15,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// erasureWaitsAtMost bounds how long a server that is off, or a damaged database, delays an erasure that the person
-// has asked for. An erasure for retention has no deadline, and waits as long as it takes.
+// erasureWaitsAtMost bounds how long a server that is off delays an erasure that the person has asked for.
+// An erasure for retention has no deadline, and waits as long as it takes.
 const erasureWaitsAtMost = 30 * 24 * time.Hour
 
 // OwedData says that an erasure cannot be confirmed yet, because it would destroy what another balai still needs.
@@ -28,7 +30,10 @@ type findings struct {
 	traces       []feature.Trace
 	creditors    []domain.BalaiCode
 	confidential bool
+	mayBeOwed    bool // the list of what other balai wait for is damaged
 }
+
+func (f findings) owesNothing() bool { return len(f.creditors) == 0 && !f.mayBeOwed }
 
 // inspect searches for traces only if asked to, because that reads too much for a write transaction.
 func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings, err error) {
@@ -42,6 +47,10 @@ func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings,
 			continue
 		}
 		more, err := p.cfg.TableHooks().OwedTo(tx, c)
+		if errors.Is(err, rowcache.ErrDamaged) && p.cfg.Damaged() {
+			wasEverOffered := c.Handle != "" // else no balai can be waiting for a part of its file
+			f.mayBeOwed, err = f.mayBeOwed || wasEverOffered, nil
+		}
 		if err != nil {
 			return f, err
 		}
@@ -51,14 +60,14 @@ func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings,
 	slices.Sort(f.creditors)
 	f.creditors = slices.Compact(f.creditors)
 	if withTraces {
-		f.traces, err = p.cfg.TableHooks().Traces(tx, e.Cases, e.Spared)
+		f.traces, err = p.searchHooks().Traces(tx, e.Cases, e.Spared)
 	}
 	return f, err
 }
 
 // owed names no balai of a confidential case: its reader may lack the grant.
 func (f findings) owed(e Erasure) *OwedData {
-	if len(f.creditors) == 0 {
+	if f.owesNothing() {
 		return nil
 	}
 	owed := &OwedData{Until: e.waitsUntil()}
@@ -77,6 +86,10 @@ func (f findings) creditorCodes() string {
 }
 
 func (f findings) refusal() error {
+	if len(f.creditors) == 0 {
+		return domain.Conflict.Because(
+			"another balai may still lack something of this case: confirm when the IT admin has repaired the database")
+	}
 	return domain.Conflict.Because(
 		"%s has not yet received everything of this case; ask that balai to keep its server on, and erase when all has arrived",
 		f.creditorCodes())
@@ -96,23 +109,17 @@ func (e Erasure) hasWaitedEnough() bool {
 	return !until.IsZero() && !e.Confirmed.Before(until)
 }
 
-// refuseBeforeRepair refuses a confirmation while the database is damaged. The search for the person passes over
-// lost rows, and the repair would bring them back when nothing says any more who was erased.
-func (p *Service) refuseBeforeRepair(e Erasure) error {
-	if p.cfg.Damaged() == 0 || e.hasWaitedEnough() {
-		return nil
-	}
-	return domain.Conflict.Because("the erasure may miss damaged records: confirm when the IT admin has repaired the database")
-}
-
 // refuseEarlyAsking lets an erasure be asked for while something is owed only if that starts a wait with an end.
 func (p *Service) refuseEarlyAsking(tx domain.Tx, e Erasure) error {
 	if !e.waitsUntil().IsZero() {
 		return nil
 	}
 	found, err := p.inspect(tx, e, false)
-	if err != nil || len(found.creditors) == 0 {
+	if err != nil {
 		return err
+	}
+	if found.owesNothing() {
+		return nil
 	}
 	return found.refusal()
 }
@@ -121,11 +128,14 @@ func (p *Service) refuseEarlyAsking(tx domain.Tx, e Erasure) error {
 // which balai they must phone.
 func (p *Service) settleDebts(tx domain.Tx, e Erasure) error {
 	found, err := p.inspect(tx, e, false)
-	if err != nil || len(found.creditors) == 0 {
+	if err != nil {
 		return err
 	}
-	if !e.hasWaitedEnough() {
+	if !found.owesNothing() && !e.hasWaitedEnough() {
 		return found.refusal()
+	}
+	if len(found.creditors) == 0 {
+		return nil
 	}
 	notice := access.Notice{Kind: access.NoticeUnsent, Number: e.Numbers[0], About: e.ID, By: found.creditorCodes()}
 	return p.accounts.Tell(tx, notice, e.AskedBy, e.Second)

@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
+	"serasi/node/platform/loop"
 )
 
 // Config is what a Service needs. All but TableHooks and Damaged is required.
@@ -20,8 +21,8 @@ type Config struct {
 	Shred func(ctx context.Context, owners ...string) error
 	// TableHooks find what is kept of a person beside their cases, and the codes that features gave out. nil: there is nothing.
 	TableHooks func() feature.TableHookList
-	// Damaged counts the cases and other records with their own key that the store cannot read whole. nil: none.
-	Damaged func() int
+	// Damaged reports whether the store has lost rows, which a repair may bring back. nil: it has not.
+	Damaged func() bool
 	// RemoveFromIndex takes a case out of the search index.
 	RemoveFromIndex func(id domain.CaseID)
 	Zone            *time.Location // of the balai: days begin at its midnight
@@ -46,6 +47,8 @@ type Service struct {
 	trail      access.AuditTrail
 	clock      func() time.Time
 	facts      *feature.Facts
+
+	searching loop.Mutex // a second search at the same time would find the hashes destroyed, and report no traces
 }
 
 // New returns the use cases, or what Check says. They use the store, the clock and the events of c.Accounts.
@@ -57,7 +60,7 @@ func New(c Config) (*Service, error) {
 		c.TableHooks = func() feature.TableHookList { return nil }
 	}
 	if c.Damaged == nil {
-		c.Damaged = func() int { return 0 }
+		c.Damaged = func() bool { return false }
 	}
 	a := c.Accounts
 	return &Service{

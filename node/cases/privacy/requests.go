@@ -197,6 +197,9 @@ type Erasure struct {
 
 	FormerFolders []string `json:"formerFolders,omitempty" doc:"Once done: folders that a restore set aside, which may hold the person"`
 
+	AwaitsRepair bool      `json:"awaitsRepair,omitempty" doc:"It was done on a damaged database. The search is repeated after the repair"`
+	Returned     time.Time `json:"returned,omitzero" doc:"Since when traces that a repair brought back wait to be spared or confirmed"`
+
 	Traces []feature.Trace `json:"traces,omitempty" doc:"While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared"`
 	Shown  []string        `json:"shown,omitempty" doc:"Ids of the traces that may be erased. Confirming gets 409 once if another has come"`
 	Spared []string        `json:"spared,omitempty" doc:"Ids of those that stay"`
@@ -211,6 +214,12 @@ type SparedTraces struct {
 
 // Open reports whether e waits for its second person.
 func (e Erasure) Open() bool { return e.Confirmed.IsZero() && e.Dropped.IsZero() }
+
+// AwaitsReview reports whether e is done, but a repair has brought back traces that those who erase must judge.
+func (e Erasure) AwaitsReview() bool { return !e.Returned.IsZero() }
+
+// AwaitsDecision reports whether e can be confirmed, and its traces spared.
+func (e Erasure) AwaitsDecision() bool { return e.Open() || e.AwaitsReview() }
 
 // What sort of data got out, for the notice of art. 46.
 var BreachKinds = []string{"identitas", "kesehatan", "anak", "perkara hukum", "keuangan", "kontak keluarga", "dokumen"}

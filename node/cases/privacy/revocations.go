@@ -107,13 +107,14 @@ func (p *Service) repeatErasure(ctx context.Context, n revocation.Effect, cases 
 			return nil
 		}
 		e.Cases, e.Shown, e.Spared, e.Confirmed = what.Cases, what.Traces, nil, p.clock().UTC()
+		e.AwaitsRepair = what.Incomplete // this store may have rows that were lost when the two who erased looked
 		return putErasure(tx, e)
 	})
 	switch {
 	case err == nil && moves:
 		err = errCaseMoves
 	case err == nil && due:
-		_, err = p.finishErasure(ctx, e)
+		err = p.finishRepeated(ctx, e)
 	}
 	return err
 }
@@ -156,10 +157,14 @@ func hideAll(tx domain.Tx, ids []domain.CaseID, cases Cases) error {
 
 // keepErasedTraces notes which traces go with e, for whoever must repeat it.
 func keepErasedTraces(tx domain.Tx, e Erasure) error {
-	gone := slices.DeleteFunc(slices.Clone(e.Shown), func(id string) bool { return slices.Contains(e.Spared, id) })
-	if len(gone) == 0 {
+	if len(e.approved()) == 0 {
 		return nil
 	}
+	gone, err := stored.Row[[]string](tx, table.Settings, domain.NodeOwner, erasedTracesRow(e.ID))
+	if err != nil {
+		return err
+	}
+	gone = append(gone, e.approved()...)
 	return tx.Put(table.Settings, domain.NodeOwner, erasedTracesRow(e.ID), gone[:min(len(gone), 1000)])
 }
 
@@ -187,7 +192,8 @@ func readErasure(tx domain.Tx, subject revocation.Effect) (string, bool, error) 
 }
 
 func erasureEffect(e Erasure, traces []string) revocation.Effect {
-	text, _ := json.Marshal(revocation.Erased{Cases: e.Cases, Traces: traces}) // only strings
+	erased := revocation.Erased{Cases: e.Cases, Traces: traces, Incomplete: e.AwaitsRepair || e.AwaitsReview()}
+	text, _ := json.Marshal(erased) // only strings and a flag
 	return revocation.Effect{Table: table.Erasures, Owner: domain.NodeOwner, ID: e.ID, Says: string(text)}
 }
 

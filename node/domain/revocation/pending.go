@@ -77,6 +77,8 @@ func nodeScope(t table.Name, id string) string { return string(t) + "/" + id }
 type Erased struct {
 	Cases  []domain.CaseID `json:"cases"`
 	Traces []string        `json:"traces,omitempty"`
+	// Incomplete says that the database was damaged, so nobody has judged the traces that it had lost.
+	Incomplete bool `json:"incomplete,omitempty"`
 }
 
 func (e Effect) scopes() []string {

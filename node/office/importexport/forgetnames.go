@@ -49,10 +49,11 @@ func (svc *Service) eraseLabels(tx domain.Tx, erased feature.Who, found feature.
 // redactLabels is for an upload that is known to be about the erased person, so one word of their name is enough.
 func (u *Upload) redactLabels(erased feature.Who) {
 	identifying := slices.Concat(foldWords(strings.Join(erased.Names, " ")), erased.NIKs)
+	namesMayBeMissing := erased.IsNameWord != nil // after a repair; then every label goes, which costs only a file name
 	for _, label := range u.labels() {
 		text := searchable(*label)
 		hasWord := slices.ContainsFunc(foldWords(text), func(w string) bool { return len(w) > 2 && slices.Contains(identifying, w) })
-		if hasWord || erased.Is(feature.Who{Text: text}) != feature.Other {
+		if hasWord || namesMayBeMissing || erased.Is(feature.Who{Text: text}) != feature.Other {
 			*label = redacted(*label)
 		}
 	}

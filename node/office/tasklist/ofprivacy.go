@@ -35,8 +35,14 @@ func overdue(e TaskItem) []AssignedTask {
 	return []AssignedTask{{TaskItem: e, For: Assignees{Roles: []domain.Role{domain.Auditor}, May: domain.Oversee}, From: e.Due}}
 }
 
-// ofErasure returns who is the second person of an erasure.
+// ofErasure returns who is the second person of an erasure, or who judges what a repair has brought back.
 func ofErasure(e privacy.Erasure) []AssignedTask {
+	if e.AwaitsReview() {
+		return []AssignedTask{{
+			TaskItem: TaskItem{Kind: ToConfirm, Path: "/privasi/hapus/" + e.ID, Since: e.Returned},
+			For:      Assignees{Roles: erasers, May: domain.KeepPrivacy},
+		}}
+	}
 	if !e.Open() {
 		return nil
 	}

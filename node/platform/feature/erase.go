@@ -25,19 +25,39 @@ type Trace struct {
 // A find is a row that is or may be about the erased.
 type find struct {
 	Row
-	keeper int
-	sure   bool
+	keeper   int
+	sure     bool
+	approved bool // those who erase have judged it, so it is found even if nothing in it matches any more
 }
 
-// search goes on until it learns nothing new, so that the order of the features does not matter: a
-// letter may name only a handoff, which names the case.
-func (l TableHookList) search(tx domain.Tx, cases []domain.CaseID, links ...string) (who Who, found []find, err error) {
-	who, err = personOf(tx, cases)
+// eachRow goes on after a table that fails.
+func (l TableHookList) eachRow(tx domain.Tx, see func(find)) (err error) {
+	for i, k := range l {
+		if k.Search == nil {
+			continue
+		}
+		if failed := k.Search(tx, func(r Row) { see(find{Row: r, keeper: i}) }); failed != nil {
+			err = errors.Join(err, fmt.Errorf("search %s: %w", k.Table, failed))
+		}
+	}
+	return err
+}
+
+// search finds the rows about the person of some cases.
+func (l TableHookList) search(tx domain.Tx, cases []domain.CaseID, links ...string) (Who, []find, error) {
+	who, unread := personOf(tx, cases)
 	who.Links = append(who.Links, links...)
+	who, found, err := l.match(tx, who, func(*find) {})
+	return who, found, errors.Join(unread, err)
+}
+
+// match goes on until it learns nothing new, so that the order of the features does not matter: a
+// letter may name only a handoff, which names the case. adjust sees each row before it is judged.
+func (l TableHookList) match(tx domain.Tx, who Who, adjust func(*find)) (_ Who, found []find, err error) {
 	var linked []find // not about the person, as far as is known yet
 	judge := func(f find) {
 		switch likeness := who.Is(f.Who); {
-		case likeness != Other:
+		case likeness != Other || f.approved:
 			f.sure = likeness == Same
 			if found = append(found, f); f.sure && f.Key != "" {
 				who.Links = append(who.Links, f.Key)
@@ -46,19 +66,12 @@ func (l TableHookList) search(tx domain.Tx, cases []domain.CaseID, links ...stri
 			linked = append(linked, f)
 		}
 	}
-	for i, k := range l {
-		if k.Search == nil {
-			continue
+	err = l.eachRow(tx, func(f find) {
+		if !slices.Contains(who.Cases, domain.CaseID(f.Owner)) { // else it goes with its key
+			adjust(&f)
+			judge(f)
 		}
-		failed := k.Search(tx, func(r Row) {
-			if !slices.Contains(cases, domain.CaseID(r.Owner)) { // else it goes with its key
-				judge(find{Row: r, keeper: i})
-			}
-		})
-		if failed != nil {
-			err = errors.Join(err, fmt.Errorf("search %s: %w", k.Table, failed))
-		}
-	}
+	})
 	for known := 0; known < len(who.Links); {
 		again := linked
 		known, linked = len(who.Links), nil
@@ -78,11 +91,16 @@ func (l TableHookList) idOf(f find) string {
 func (l TableHookList) Traces(tx domain.Tx, cases []domain.CaseID, spared []string) (list []Trace, err error) {
 	_, found, err := l.search(tx, cases)
 	for _, f := range found {
-		if id := l.idOf(f); !f.sure || f.Waits {
-			list = append(list, Trace{id, l[f.keeper].Label, f.Number, f.Day, f.Waits, slices.Contains(spared, id)})
+		if !f.sure || f.Waits {
+			list = append(list, l.traceOf(f, spared))
 		}
 	}
 	return list, err
+}
+
+func (l TableHookList) traceOf(f find, spared []string) Trace {
+	id := l.idOf(f)
+	return Trace{id, l[f.keeper].Label, f.Number, f.Day, f.Waits, slices.Contains(spared, id)}
 }
 
 // OwedTo returns the balai that still wait for something of c.
@@ -115,11 +133,13 @@ func (l TableHookList) Erase(
 	if err != nil {
 		return nil, err
 	}
+	found = slices.DeleteFunc(found, func(f find) bool { return f.Waits || !f.sure && stays != nil && stays(l.idOf(f)) })
+	return l.eraseFound(ctx, store, who, found)
+}
+
+func (l TableHookList) eraseFound(ctx context.Context, store domain.Store, who Who, found []find) (keys []string, err error) {
 	due := make([][]Row, len(l))
 	for _, f := range found {
-		if f.Waits || !f.sure && stays != nil && stays(l.idOf(f)) {
-			continue
-		}
 		if f.Key != "" {
 			keys = append(keys, f.Key)
 		}

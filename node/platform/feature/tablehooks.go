@@ -1,6 +1,7 @@
 package feature
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
@@ -54,12 +56,17 @@ type Row struct {
 // Each makes a Search from a function that looks at one row.
 func Each[T any](t table.Name, about func(tx domain.Tx, row T, r *Row) error) func(domain.Tx, func(Row)) error {
 	return func(tx domain.Tx, see func(Row)) error {
-		return stored.All(tx, t, func(owner, id string, row T) error {
+		var damage error // in one row, which must not hide the rows after it
+		err := stored.All(tx, t, func(owner, id string, row T) error {
 			r := Row{Owner: owner, ID: id}
 			err := about(tx, row, &r)
 			see(r)
-			return err
+			if errors.Is(err, rowcache.ErrDamaged) {
+				damage = err
+			}
+			return IgnoreDamage(err)
 		})
+		return cmp.Or(err, damage)
 	}
 }
 

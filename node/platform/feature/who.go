@@ -21,6 +21,12 @@ type Who struct {
 	Born      []string
 	Resembles []domain.CaseID // whose names the search took for the same
 	Text      string          // words without fields, in which a name or a NIK may stand
+
+	// IsNameWord is set only for a person whose cases were erased before a repair of the database, when Names and NIKs may be
+	// incomplete. It reports whether a word in lower case is her NIK or part of one of her names.
+	IsNameWord func(word string) bool
+
+	handles []string // those of Links that are handles of cases
 }
 
 // Likeness is how sure it is that two things are about one person.
@@ -52,7 +58,7 @@ func WhoIs(claims ...domain.IdentityDetail) (w Who) {
 // personOf is who the cases are about, which are all of one person. Some may be gone already.
 func personOf(tx domain.Tx, cases []domain.CaseID) (w Who, err error) {
 	var claims []domain.IdentityDetail
-	var links, numbers []string
+	var links, numbers, handles []string
 	for _, id := range cases {
 		rows, err1 := stored.Rows[domain.Case](tx, table.Cases, id)
 		people, err2 := stored.Rows[domain.Person](tx, table.Persons, id)
@@ -60,13 +66,14 @@ func personOf(tx domain.Tx, cases []domain.CaseID) (w Who, err error) {
 		links = append(links, string(id))
 		for _, c := range rows {
 			links, numbers = append(links, c.Handle), append(numbers, c.Number)
+			handles = append(handles, c.Handle)
 		}
 		for _, p := range people {
 			claims = append(claims, p.Claims...)
 		}
 	}
 	w = WhoIs(claims...)
-	w.Cases, w.Links, w.Numbers = cases, links, numbers
+	w.Cases, w.Links, w.Numbers, w.handles = cases, links, numbers, handles
 	return w, err
 }
 

@@ -79,7 +79,7 @@ func (b *Book) tableHooks() []feature.TableHooks {
 		Search: func(domain.Tx, func(feature.Row)) error { return nil },
 		Erase: func(ctx context.Context, _ feature.Who, _ []feature.Row) error {
 			return b.store.Update(ctx, func(tx domain.Tx) error {
-				return tx.Each(table.Replays, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+				err := tx.Each(table.Replays, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
 					var o Outcome
 					if err := decode(&o); err != nil || len(o.Body) == 0 {
 						return true, err
@@ -87,6 +87,8 @@ func (b *Book) tableHooks() []feature.TableHooks {
 					o.Body, o.Header, o.Shown = nil, nil, true
 					return true, tx.Put(table.Replays, domain.NodeOwner, id, o)
 				})
+				// A lost answer must not keep the words in the others. The erasure is repeated after the repair.
+				return feature.IgnoreDamage(err)
 			})
 		},
 	}}

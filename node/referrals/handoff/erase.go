@@ -3,7 +3,6 @@ package handoff
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -74,7 +73,7 @@ func (svc *Service) forget(ctx context.Context, erased feature.Who, rows []featu
 		return err
 	}
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		if err := svc.redactCompanions(tx, erased.Cases, due); err != nil {
+		if err := svc.redactCompanions(tx, erased, due); err != nil {
 			return err
 		}
 		return families.EraseLinks(tx, erased.Cases, due)
@@ -95,8 +94,11 @@ var identifying = []domain.DetailKind{
 	domain.DetailName, domain.DetailAlias, domain.DetailNIK, domain.DetailKK, domain.DetailPhone, domain.DetailBPJS,
 }
 
-// nameSet holds words that name people, in lower case.
-type nameSet map[string]bool
+// nameSet reports whether a word in lower case names somebody.
+type nameSet func(word string) bool
+
+// isLongEnough leaves out words such as "M." and "di", which name nobody.
+func isLongEnough(word string) bool { return utf8.RuneCountInString(word) > 2 }
 
 func betweenWords(r rune) bool {
 	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !unicode.IsMark(r)
@@ -104,7 +106,7 @@ func betweenWords(r rune) bool {
 
 // namesOf returns the words that name the people of those cases that are still here.
 func namesOf(tx domain.Tx, cases ...domain.CaseID) (nameSet, error) {
-	names := nameSet{}
+	names := map[string]bool{}
 	for _, id := range cases {
 		c, err := domain.CaseOf(tx, id)
 		if errors.Is(err, domain.NotFound) {
@@ -122,11 +124,23 @@ func namesOf(tx domain.Tx, cases ...domain.CaseID) (nameSet, error) {
 				continue
 			}
 			for w := range strings.FieldsFuncSeq(strings.ToLower(claim.Value), betweenWords) {
-				names[w] = utf8.RuneCountInString(w) > 2 // "M." and "di" name nobody
+				names[w] = isLongEnough(w)
 			}
 		}
 	}
-	return names, nil
+	return func(word string) bool { return names[word] }, nil
+}
+
+// namesOfErased also knows the names of a person whose cases were erased before a repair of the database.
+func namesOfErased(tx domain.Tx, person feature.Who) (nameSet, error) {
+	if person.IsNameWord == nil {
+		return namesOf(tx, person.Cases...)
+	}
+	return func(word string) bool { return isLongEnough(word) && person.IsNameWord(word) }, nil
+}
+
+func (names nameSet) without(others nameSet) nameSet {
+	return func(word string) bool { return names(word) && !others(word) }
 }
 
 func withoutNames(tx domain.Tx, text string, cases ...domain.CaseID) (string, error) {
@@ -146,7 +160,7 @@ func (names nameSet) redact(texts ...*string) (found bool) {
 		for w := range strings.FieldsFuncSeq(*text, betweenWords) {
 			var gap string
 			gap, rest, _ = strings.Cut(rest, w)
-			if names[strings.ToLower(w)] {
+			if names(strings.ToLower(w)) {
 				w, found = erasedMark, true
 			}
 			out.WriteString(gap + w)
@@ -179,15 +193,15 @@ func companions(tx domain.Tx, erased []record.Record) (list []record.Record, err
 	})
 }
 
-// redactCompanions takes the people of cases out of the handoffs and letters of those who
+// redactCompanions takes a person out of the handoffs and letters of those who
 // were offered with them. A name that a companion has too, such as that of the family, stays.
-func (svc *Service) redactCompanions(tx domain.Tx, cases []domain.CaseID, erased []record.Record) error {
+func (svc *Service) redactCompanions(tx domain.Tx, person feature.Who, erased []record.Record) error {
 	others, err := companions(tx, erased)
 	if err != nil {
 		return err
 	}
 	for _, r := range others {
-		names, err := namesOf(tx, cases...)
+		names, err := namesOfErased(tx, person)
 		if err != nil {
 			return err
 		}
@@ -196,7 +210,7 @@ func (svc *Service) redactCompanions(tx domain.Tx, cases []domain.CaseID, erased
 			if err != nil {
 				return err
 			}
-			maps.DeleteFunc(names, func(w string, _ bool) bool { return own[w] })
+			names = names.without(own)
 		}
 		if err := names.redactHandoff(tx, r); err != nil {
 			return err

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"go.etcd.io/bbolt"
 
@@ -89,7 +88,22 @@ func askErasureBesideLostVisit(t *testing.T, c *nodetest.Cluster, b *nodetest.Ba
 	return erasure, visit, admin
 }
 
-func TestAnErasureWaitsForTheRepairThatBringsBackAVisit(t *testing.T) {
+// awaitSearchAfterRepair repairs a node, and returns its only erasure once the search was repeated.
+func awaitSearchAfterRepair(t *testing.T, c *nodetest.Cluster, admin nodetest.Admin) (erasure client.Erasure) {
+	t.Helper()
+	admin.Repair()
+	admin.Start()
+	dpo := admin.SignIn("dpo")
+	c.WaitFor("the search after the repair", func() bool {
+		all, err := dpo.ListErasures(t.Context())
+		must(t, err)
+		erasure = all.Items[0]
+		return !erasure.AwaitsRepair
+	})
+	return erasure
+}
+
+func TestAnErasureBesideDamageIsDoneAtOnceAndFindsWhatTheRepairBringsBack(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, testErasureBesideLostVisit)
 }
@@ -98,42 +112,51 @@ func testErasureBesideLostVisit(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	erasure, visit, admin := askErasureBesideLostVisit(t, c, srk)
-	confirm := func() error { return errOf(srk.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID)) }
-	if err := confirm(); !strings.Contains(fmt.Sprint(err), "has repaired the database") {
-		t.Errorf("want a refusal that names the repair, got %v", err)
+	erasure, err := srk.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID)
+	must(t, err)
+	if erasure.Done.IsZero() || !erasure.AwaitsRepair {
+		t.Fatalf("want an erasure that is done and awaits the repair, got %+v", erasure)
 	}
-	admin.Repair()
-	srk.Start()
-	if err := confirm(); !strings.Contains(fmt.Sprint(err), "look at the erasure again") {
-		t.Errorf("want a refusal until somebody has seen the visit, got %v", err)
+	erasure = awaitSearchAfterRepair(t, c, admin)
+	if len(erasure.Traces) != 1 || erasure.Traces[0].Number != visit.Number {
+		t.Fatalf("want the visit as the only trace, got %+v", erasure.Traces)
 	}
-	if err := confirm(); err != nil {
-		t.Errorf("after the repair: %v", err)
-	}
+	_, err = srk.SignIn("head").ConfirmErasure(t.Context(), erasure.ID)
+	must(t, err)
 	srk.Stop()
 	if left := removeOwner(t, srk, "visitor "+visit.ID); left > 0 {
 		t.Errorf("%d rows of the visit outlive the erasure", left)
 	}
 }
 
-func TestDamageDelaysAnErasureOnRequestForThirtyDays(t *testing.T) {
+func TestARepairBringsBackNoUploadedRowWithTheNIKOfAnErasedPerson(t *testing.T) {
 	long.Test(t)
-	virtual.Test(t, testErasureWithoutRepair)
+	virtual.Test(t, testErasureBesideLostUpload)
 }
 
-func testErasureWithoutRepair(t *testing.T) {
+func testErasureBesideLostUpload(t *testing.T) {
+	const nik = "3372014103800001"
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
-	erasure, _, _ := askErasureBesideLostVisit(t, c, srk)
-	confirm := func(afterDays time.Duration) error {
-		srk.SetClock(afterDays * 24 * time.Hour)
-		srk.RenewTokens()
-		return errOf(srk.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID))
+	register := client.File{Name: "daftar.csv", Content: strings.NewReader("Nama;NIK;L/P\nSumirah;" + nik + ";P\n")}
+	upload, err := srk.As("head").UploadTable(t.Context(), client.UploadTableInput{}, register)
+	must(t, err)
+	claims := append(called("Sumirah"), map[string]string{"kind": "nik", "value": nik, "standing": "stated"})
+	opened := srk.Open("Sumirah", map[string]any{"claims": claims})
+	srk.Close(opened)
+	admin := loseAfterBackup(t, c, srk, upload.ID)
+	erasure, err := srk.As("head").AskErasure(t.Context(), string(opened.ID), onRequest)
+	must(t, err)
+	must(t, errOf(srk.SignIn("dpo").ConfirmErasure(t.Context(), erasure.ID)))
+	if erasure = awaitSearchAfterRepair(t, c, admin); len(erasure.Traces) > 0 {
+		t.Errorf("a row with her NIK waits for a decision: %+v", erasure.Traces)
 	}
-	if err := confirm(29); !strings.Contains(fmt.Sprint(err), "has repaired the database") {
-		t.Errorf("after 29 days: want a refusal that names the repair, got %v", err)
+	rows, err := srk.SignIn("head").ListImportRows(t.Context(), upload.ID, client.ListImportRowsQuery{})
+	must(t, err)
+	if len(rows.Items) == 0 {
+		t.Fatal("the repair has not brought the upload back")
 	}
-	if err := confirm(31); err != nil {
-		t.Errorf("after 31 days: %v", err)
+	if strings.Contains(fmt.Sprint(rows.Items), nik) {
+		t.Error("the upload has her row again")
 	}
 }

@@ -8,6 +8,8 @@ var _ = settings(
 	Setting{ID: "first code", Row: "access.firstCode"},
 	Setting{ID: "account links", Row: "[]access.link", Holds: Colleagues},
 	Setting{ID: "erased traces ", Prefix: true, Row: "[]string"},
+	Setting{ID: "erasure after repair ", Prefix: true, Row: "privacy.pendingSearch"},
+	Setting{ID: "erased identity", Row: "feature.IdentityHashes"}, // keyed hashes, under an owner that is destroyed after the repair
 	Setting{ID: "second factor", Row: "access.FactorPolicy"},
 	Setting{ID: "had a head", Row: "bool"},
 	Setting{ID: "unknown logins", Row: "access.unknownLogins"},

@@ -130,6 +130,10 @@ func (v *pageRequest) erasureItem(e privacy.Erasure) deskItem {
 	if !e.Open() {
 		item.step = v.T("privacy.step.unfinished")
 	}
+	if e.AwaitsReview() {
+		item.step, item.act = v.T("erase.returned"), v.WordsIf(v.May(domain.Erase), "privacy.act.decide")
+		item.began, item.due, item.outcome = e.Returned, time.Time{}, ""
+	}
 	return item
 }
 

@@ -78,7 +78,9 @@ func (a Commands) erasureConfirm() *cobra.Command {
 		Short:   a.T("Orang kedua: hapus sekarang; tidak dapat dibatalkan", "Second person: erase now; this cannot be undone"),
 		PreRunE: a.checkErasureRef,
 		RunE: cli.OnRecord(a.App, a.findErasure, func(ctx context.Context, c *client.Client, e client.Erasure) error {
-			if dry || !e.Confirmed.IsZero() || !e.Dropped.IsZero() {
+			isOpen := e.Confirmed.IsZero() && e.Dropped.IsZero()
+			isDecided := !isOpen && e.Returned.IsZero()
+			if dry || isDecided {
 				if err := a.showErasure(e); err != nil {
 					return err
 				}
@@ -88,8 +90,7 @@ func (a Commands) erasureConfirm() *cobra.Command {
 				a.TellUnchanged()
 				return nil
 			}
-			cases := strings.Join(e.Numbers, ", ")
-			a.Tell(a.T("Yang akan hilang untuk selamanya: %s, dengan semua catatan, dokumen, dan surat.", "Gone for good will be: %s, with all notes, documents and letters."), format.Plain(cases))
+			a.tellWhatGoes(e)
 			a.tellTraces(e)
 			word := cmp.Or(append(slices.Clone(e.Numbers), e.ID)...)
 			if err := a.Confirm(word, a.T("Ini tidak dapat dibatalkan.", "This cannot be undone.")); err != nil {
@@ -106,6 +107,17 @@ func (a Commands) erasureConfirm() *cobra.Command {
 	}
 	a.DryRunFlag(cmd, &dry)
 	return cmd
+}
+
+func (a Commands) tellWhatGoes(e client.Erasure) {
+	cases := format.Plain(strings.Join(e.Numbers, ", "))
+	if !e.Returned.IsZero() {
+		a.Tell(a.T("%s sudah dihapus. Catatan ini kembali sesudah perbaikan basis data:",
+			"%s is erased already. The repair of the database has brought these records back:"), cases)
+		return
+	}
+	a.Tell(a.T("Yang akan hilang untuk selamanya: %s, dengan semua catatan, dokumen, dan surat.",
+		"Gone for good will be: %s, with all notes, documents and letters."), cases)
 }
 
 func (a Commands) erasureSpare() *cobra.Command {
@@ -186,6 +198,10 @@ func (a Commands) showErasure(e client.Erasure) error {
 
 func (a Commands) erasureState(e client.Erasure) string {
 	switch {
+	case !e.Returned.IsZero():
+		return a.T("terhapus; catatan yang kembali menunggu konfirmasi", "erased; records that came back wait to be confirmed")
+	case e.AwaitsRepair:
+		return a.T("terhapus; dicari lagi sesudah basis data diperbaiki", "erased; searched again after the database is repaired")
 	case !e.Done.IsZero():
 		return a.T("terhapus", "erased")
 	case !e.Dropped.IsZero():
