@@ -33,11 +33,11 @@ func testWhatWasSentToALostDiskIsReadableAfterTheRestore(t *testing.T) {
 
 	incoming := srk.Offer(srk.Open("Paimin", nil).ID, "GWA", map[string]any{"reason": reason}).ID
 	srk.WaitStage(incoming, "offered")
+	c.WaitFor("SRK to read that GWA is off", func() bool { return srk.Handoff(incoming).Outage.Cause == referral.CausePeerOff })
 	differs := referral.NewHandoffNote{Kind: referral.NoteDiffers, Text: note}
 	srk.Must("head", http.MethodPost, "/handoffs/"+string(incoming)+"/notes", differs, nil)
 	srk.Act(outgoing, "ask", map[string]any{"text": question})
 	srk.WaitStage(outgoing, "asked")
-	c.WaitFor("SRK to read that GWA is off", func() bool { return srk.Handoff(incoming).Outage.Cause == referral.CausePeerOff })
 
 	if _, err := gwa.ComeBack(nodetest.Comeback{Key: key, Inviter: srk, Kept: mark}); err != nil {
 		t.Fatal(err)
