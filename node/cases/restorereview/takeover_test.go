@@ -187,7 +187,9 @@ func (h history) restoreBeside(former history) {
 		})
 	}))
 	found.KeepForTakeOver(ctx, former.Blobs, h.Blobs, h.newID)
-	h.update(func(tx domain.Tx) error { return found.Store(tx, restorestate.Folder{Name: h.newID()}, *h.now, h.newID) })
+	h.update(func(tx domain.Tx) error {
+		return found.Store(tx, restorestate.Folder{Name: h.newID()}, *h.now, h.newID)
+	})
 }
 
 func (h history) start() { restorereview.New(h.Base, h.Cases, h.Blobs, nil).TakeOverSavedWork(ctx) }
