@@ -20,8 +20,13 @@ func TestCommandsPageIsCurrent(t *testing.T) {
 	for _, variable := range []string{"SERASI_DIR", "SERASI_URL", "SERASI_CONFIG", "TMPDIR"} { // they would show as defaults
 		t.Setenv(variable, "")
 	}
-	funcs := template.FuncMap{"below": commandsBelow, "section": commandSection, "flags": flagTable, "heading": headingOf}
+	funcs := template.FuncMap{"below": visibleCommandsBelow, "section": commandSection, "flags": flagTable, "heading": headingOf}
 	guidepage.Check(t, "reference/commands.md", funcs, englishRoot(), *updateCommands)
+}
+
+// visibleCommandsBelow leaves out the commands that only the package's units call, as --help does.
+func visibleCommandsBelow(cmd *cobra.Command) []*cobra.Command {
+	return slices.DeleteFunc(commandsBelow(cmd), func(below *cobra.Command) bool { return below.Hidden })
 }
 
 func headingOf(group *cobra.Group) string { return strings.TrimSuffix(group.Title, ":") }
