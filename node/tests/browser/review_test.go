@@ -37,7 +37,7 @@ func TestTwoPeopleReviewARestore(t *testing.T) {
 
 	p := open(t, b)
 	p.signIn("worker")
-	p.see("berkas rahasia dan sebagian pekerjaan ditutup")
+	p.see("dipulihkan: sebagian pekerjaan ditutup")
 	p.visit("/kasus/" + string(plain.ID))
 	p.see("Ani Contoh")
 	p.visit("/pemulihan")
