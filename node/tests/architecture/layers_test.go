@@ -36,8 +36,8 @@ var protected = map[string][]string{
 		"cmd/internal/officercmd", cliDir + "host/rootkey",
 	},
 	"node/platform/store": {
-		"node/server", "node/server/datadir", "node/server/backup", "node/server/backup/peerbackup", "node/server/housekeeping", "node/server/monitor", "node/tests/nodetest",
-		"node/server/restore", "node/server/restore/repair",
+		"node/server", "node/server/datadir", "node/server/backup", "node/server/backup/peerbackup", "node/server/housekeeping",
+		"node/server/monitor", "node/server/restore", "node/server/restore/repair", "node/tests/nodetest",
 	},
 	"node/server/datadir": slices.Concat(runtimePackages, stoppedNodeCommands, configReaders),
 	"node/server/member":  slices.Concat(runtimePackages, stoppedNodeCommands),

@@ -130,7 +130,12 @@ func (c *cutter) commitBase(ctx context.Context, d draft, next chain, after posi
 	}
 	// Without its list and its key, the chain could not go on after a power cut. The parts are too many to sync one by
 	// one, and a lane checks each before it sends it.
-	if err := errors.Join(syncPath(c.shelf.path(base.Body)), syncPath(c.shelf.path(next.Key)), c.shelf.syncPieces()); err != nil {
+	for _, piece := range []name{base.Body, next.Key} {
+		if err := syncPath(c.shelf.path(piece)); err != nil {
+			return err
+		}
+	}
+	if err := c.shelf.syncPieces(); err != nil {
 		return err
 	}
 	base = base.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())

@@ -22,6 +22,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func erasureTag(e privacy.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -59,6 +60,7 @@ func erasureTag(e privacy.Erasure) templ.Component {
 	})
 }
 
+//go:noinline
 func glassReviewBody(v *pageRequest, f *ui.Form, g access.Glass) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -230,6 +232,7 @@ func glassReviewBody(v *pageRequest, f *ui.Form, g access.Glass) templ.Component
 	})
 }
 
+//go:noinline
 func erasureBody(v *pageRequest, f *ui.Form, e privacy.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -537,6 +540,7 @@ func erasureBody(v *pageRequest, f *ui.Form, e privacy.Erasure) templ.Component 
 	})
 }
 
+//go:noinline
 func waitingTraces(v *pageRequest, e privacy.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -613,6 +617,7 @@ func waitingTraces(v *pageRequest, e privacy.Erasure) templ.Component {
 	})
 }
 
+//go:noinline
 func returnedTraces(v *pageRequest, f *ui.Form, e privacy.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -744,6 +749,7 @@ func returnedTraces(v *pageRequest, f *ui.Form, e privacy.Erasure) templ.Compone
 	})
 }
 
+//go:noinline
 func owedNotice(v *pageRequest, owed privacy.OwedData) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -843,6 +849,7 @@ func owedNotice(v *pageRequest, owed privacy.OwedData) templ.Component {
 	})
 }
 
+//go:noinline
 func whenField(f *ui.Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -890,6 +897,7 @@ func whenField(f *ui.Form, name, legend string) templ.Component {
 	})
 }
 
+//go:noinline
 func newIncidentBody(v *pageRequest, f *ui.Form, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -987,6 +995,7 @@ func newIncidentBody(v *pageRequest, f *ui.Form, who []ui.Option) templ.Componen
 	})
 }
 
+//go:noinline
 func incidentBody(v *pageRequest, f *ui.Form, i privacy.Breach, page []privacy.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -1330,6 +1339,7 @@ func incidentFacts(v *pageRequest, i privacy.Breach) (f parts.Facts) {
 	return f
 }
 
+//go:noinline
 func affectedCases(v *pageRequest, i privacy.Breach, page []privacy.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
