@@ -3,6 +3,7 @@ package i18n_test
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,14 +16,16 @@ var trailWords = map[string]*regexp.Regexp{
 	"actwhat.": regexp.MustCompile(`\b(?:of|Part)[A-Z]\w* += "([a-z ]+)"|\bwhat: +"([a-z ]+)"|\bDid\([^,()]+, "([a-z ]+)"\)|\b(?:onCase|(?:Read|Write)(?:Case|Via))\(ctx, by, [\w.]+, "([a-z ]+)"`),
 }
 
+// The parts of a packet, the next steps of a journey and the steps of a restore are declared alike, but never enter the trail.
+var outsideTheTrail = []string{"packet/name.go", "journey/next.go", "restoreplan/plan.go"}
+
 // TestTheTrailIsInWords finds what the audit trail of a case may hold and a page
 // could only show as a code. A part may go by its first word.
 func TestTheTrailIsInWords(t *testing.T) {
 	id, _ := catalogue(t, "id")
 	found := 0
 	for _, file := range sourcefiles.WithoutTests(t, "../../**/*.go") {
-		// The parts of a packet and the next steps of a journey are declared alike, but never enter the trail.
-		if strings.HasSuffix(file, "packet/name.go") || strings.HasSuffix(file, "journey/next.go") {
+		if slices.ContainsFunc(outsideTheTrail, func(name string) bool { return strings.HasSuffix(file, name) }) {
 			continue
 		}
 		src, err := os.ReadFile(file)
