@@ -90,10 +90,6 @@ func (p *Service) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err erro
 	if !e.AwaitsDecision() || !p.authorizer.Ever(by, domain.Erase) {
 		return nil
 	}
-	if e.AwaitsReview() {
-		e.Traces, err = p.searchHooks().TracesAmong(domain.UnguardedTx(tx), e.Shown, e.Spared)
-		return err
-	}
 	found, err := p.inspect(tx, *e, true)
 	e.Traces, e.Owed = found.traces, found.owed(*e)
 	return err

@@ -38,6 +38,10 @@ func (f findings) owesNothing() bool { return len(f.creditors) == 0 && !f.mayBeO
 // inspect searches for traces only if asked to, because that reads too much for a write transaction.
 func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings, err error) {
 	tx = domain.UnguardedTx(tx)
+	if e.AwaitsReview() { // the cases are gone, and only what a repair has brought back is left
+		f.traces, err = p.searchHooks().TracesAmong(tx, e.Shown, e.Spared)
+		return f, err
+	}
 	for _, id := range e.Cases {
 		c, err := stored.Row[domain.Case](tx, table.Cases, id, id)
 		if err != nil {

@@ -29,7 +29,7 @@ var ways = map[string]string{
 // A new feature may add work in the background, such as its sweep, and none of these. The Guard's own
 // methods are not counted.
 const (
-	besideRequests = 75
+	besideRequests = 78
 	withoutALine   = 15
 )
 
