@@ -227,18 +227,25 @@ func testAnArrivalThatIsTakenAgain(t *testing.T) {
 	former := n.Dir
 	setAside := func() { must(t, os.Rename(former, datadir.FormerName(n.Dir, time.Now()))) }
 	must(t, errOf(n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: srk, Meanwhile: setAside})))
+	c.Cut("MGL") // so that Sumini's file cannot have come again yet
 	n.Start()
+	n.finds("the page without her file", pageOf(t, n.Balai, "head", "/server-lama"), "Sumini", "Cari dulu PM ini", "!Daftarkan PM lagi")
+	c.Heal("MGL")
 	n.WaitLevel()
 	items := map[string]client.SetAsideItem{}
-	for _, item := range okOf[client.MissingWork](t)(n.As("head").GetMissingWork(t.Context())).SetAside {
-		items[item.Name] = item
-	}
+	c.WaitFor("Sumini's work to find her case", func() bool {
+		clear(items)
+		for _, item := range okOf[client.MissingWork](t)(n.As("head").GetMissingWork(t.Context())).SetAside {
+			items[item.Name] = item
+		}
+		return !items["Sumini"].Absent
+	})
 	if got := items["Paimin"]; first == second || got.Absent || got.Case != string(first) {
 		t.Errorf("the case %s became %s, and is listed as %+v", first, second, got)
 	}
 	n.finds("the entries", fmt.Sprint(items["Paimin"].Entries), "Zqobat", "!Zqalergi", "!Zqpengirim", "!persons")
 	n.reads("head", "/cases/"+string(first)+"/medicines", `"setAside":true`, "Zqalergi")
-	n.finds("the page", pageOf(t, n.Balai, "head", "/server-lama"), "Sumini", "Cari dulu PM ini", "!Daftarkan PM lagi")
+	n.finds("the page with her file", pageOf(t, n.Balai, "head", "/server-lama"), "!Cari dulu PM ini", "!Daftarkan PM lagi")
 }
 
 func (n nursedCase) finishAll() {
