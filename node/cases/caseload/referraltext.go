@@ -5,9 +5,11 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/copyrules"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
@@ -45,6 +47,40 @@ func ReferralText(tx domain.Tx, c domain.Case, now time.Time) (referral.CaseText
 	return referral.CaseText{
 		Reason: letterField(problems...), Wanted: letterField(wanted...), Given: letterField(given...), Health: letterField(health.HealthText()),
 	}, nil
+}
+
+// CompleteHealthText returns the health text of a referral with the allergies and medicines of today's chart. It puts
+// those that written lacks before it, as far as the field has room, and never shortens written. now is in the balai's time zone.
+func CompleteHealthText(tx domain.Tx, c domain.Case, written string, now time.Time) (string, error) {
+	s, err := healthSummary(tx, c, now)
+	if err != nil {
+		return "", err
+	}
+	isNamed := func(m care.Medicine) bool { return copyrules.Quotes(written, m.Name) }
+	s.Medicines = slices.DeleteFunc(s.Medicines, isNamed)
+	var added string
+	for _, sentence := range s.safetySentences() {
+		if strings.Contains(written, sentence) {
+			continue
+		}
+		room := referral.MaxLetter - utf8.RuneCountInString(added+written) - len(" ")
+		added += cutSentence(sentence, room)
+	}
+	return strings.TrimSpace(added + written), nil
+}
+
+// cutSentence returns a sentence and a space after it. A sentence that is longer than room ends in an ellipsis, so that
+// its reader knows that there is more.
+func cutSentence(sentence string, room int) string {
+	const shortestOfUse = 40
+	letters := []rune(sentence)
+	if len(letters) <= room {
+		return sentence + " "
+	}
+	if room < shortestOfUse {
+		return ""
+	}
+	return string(letters[:room-1]) + "… "
 }
 
 // healthSummary has the fields of a Summary that HealthText uses.

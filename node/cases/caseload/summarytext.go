@@ -17,8 +17,13 @@ import (
 
 // HealthText describes health, allergies and medicines for a referral letter. What a cut must not lose comes first.
 func (s Summary) HealthText() string {
+	return strings.Join(slices.DeleteFunc(append(s.safetySentences(), s.namedText(), s.Health), isEmpty), " ")
+}
+
+// safetySentences are the part of HealthText that every referral to another balai has, whatever its writer adds.
+func (s Summary) safetySentences() []string {
 	chart := s.ChartText()
-	return strings.Join(slices.DeleteFunc([]string{chart.Allergies, chart.Medicines, s.namedText(), s.Health}, isEmpty), " ")
+	return slices.DeleteFunc([]string{chart.Allergies, chart.Medicines}, isEmpty)
 }
 
 func isEmpty(text string) bool { return text == "" }

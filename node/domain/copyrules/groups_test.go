@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"strings"
 	"testing"
 	"time"
 
@@ -99,9 +98,8 @@ func TestOnePersonsHealthTextOfAPreparedGroupIsCorrected(t *testing.T) {
 		o.says(page, "Insulin", "haloperidol tiap malam")
 		worker(path, formOf(page, "buat", "kirim", "basis", "vital interest", field, "Asma."))
 		p = o.onlyPrepared()
-		if healths := p.What.Offer.Healths; healths[boy] != "Asma." || !strings.Contains(healths[mother], "Insulin") {
-			o.t.Errorf("after the correction the offer says %q", healths)
-		}
+		o.says(p.What.Offer.Healths[boy], "Asma.", "Salbutamol", "!aloperidol", "!Insulin")
+		o.says(p.What.Offer.Healths[mother], "Insulin")
 		o.ok(o.sign(p))
 	})
 }

@@ -73,7 +73,7 @@ func TestAPreparedReferralFollowsTheCase(t *testing.T) {
 	})
 }
 
-func TestAProgramSignsItsOwnTextAsBefore(t *testing.T) {
+func TestAProgramSignsItsOwnTextWithTheMedicinesOfToday(t *testing.T) {
 	inOffice(t, func(o office) {
 		id := o.Open("Lestari Contoh", nil).ID
 		p := o.prepare(offerOf(body{"basis": "consent"}, id))
@@ -82,7 +82,7 @@ func TestAProgramSignsItsOwnTextAsBefore(t *testing.T) {
 		o.prescribe(id, "Amlodipin")
 		o.reread(p)
 		o.ok(o.sign(p))
-		o.says(o.received(p), "perlu asrama", "!Amlodipin")
+		o.says(o.received(p), "perlu asrama", "Amlodipin", "!Sudah makan")
 	})
 }
 
@@ -100,7 +100,9 @@ func TestAQuoteInTheWritersWordsGoesBack(t *testing.T) {
 		worker, path := o.browser("worker"), "/kasus/"+string(first)+"/rujuk"
 		worker(path, formOf(worker(path+"?siapan="+p.ID, nil), "reason", "perlu asrama", "basis", "vital interest", "buat", "kirim"))
 		p = o.reread(p)
-		o.says(*p.What.Offer, string(first), string(second), "perlu asrama", "!Amlodipin")
+		o.says(*p.What.Offer, string(first), string(second), "perlu asrama")
+		o.says(p.What.Offer.Alone(first), "Amlodipin")
+		o.says(p.What.Offer.Alone(second), "!Amlodipin")
 
 		o.Claim(second, domain.DetailName, "Bambang Benar", domain.Verified, "KTP")
 		o.refused(o.sign(p), http.StatusConflict)

@@ -90,6 +90,9 @@ func (o NewOffer) Alone(id domain.CaseID) NewOffer {
 // the words of the letter.
 var Onwards = []string{"dikembalikan", "diteruskan", "perlu medis dahulu", "keluarga ditemukan", "tidak sesuai kapabilitas", "lainnya"}
 
+// WantedBack is what a letter asks of the balai to which somebody is sent back.
+const WantedBack = "Menerima kembali PM yang dirujuk."
+
 // NewOnward sends on somebody who was received here: back to where they came
 // from, or to a third balai. It is one act for the person who does it, and a new
 // offer that names the handoff it goes on from.

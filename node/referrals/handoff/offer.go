@@ -20,11 +20,13 @@ import (
 	"serasi/node/referrals/handoff/internal/packet/changes"
 	"serasi/node/referrals/handoff/internal/packet/envelope"
 	"serasi/node/referrals/handoff/internal/record"
+	"serasi/node/referrals/handoff/internal/steps/drafts"
 	"serasi/node/referrals/handoff/internal/views"
 	"serasi/replication/ledger"
 )
 
 // Offer asks another balai to take over the cases (a transfer) or to provide a service for them (a referral).
+// Each person's health text gets the allergies and medicines of today's chart.
 // It queues one ledger command for each case, and returns the new handoffs. It uses no network, so it also works offline.
 //
 // The cases of a transfer are locked against edits until the transfer ends. Ordinarily the ledger decides the end, but an offer that is
@@ -118,14 +120,19 @@ func (svc *Service) packOffers(ctx context.Context, by domain.Actor, terms refer
 func (svc *Service) packOffer(ctx context.Context, by domain.Actor, terms referral.NewOffer, id domain.CaseID) (packedOffer, error) {
 	var offer packedOffer
 	var bundle caseload.Bundle
+	var own referral.NewOffer
 	err := svc.cfg.Peek(ctx, by, domain.Offer, string(terms.Kind), func(tx *domain.GuardedTx) (err error) {
 		bundle, err = svc.exportForOffer(tx, &offer, terms, id)
+		if err != nil {
+			return err
+		}
+		own, err = drafts.WithCharts(tx, terms.Alone(id), svc.records.Now().In(svc.cfg.Zone))
 		return err
 	})
 	if err != nil {
 		return packedOffer{}, err
 	}
-	return svc.summarizeAndPack(ctx, offer, terms, bundle)
+	return svc.summarizeAndPack(ctx, offer, own, bundle)
 }
 
 // exportForOffer checks that a case may be sent to the other balai, and returns its file. It notes in offer what was exported.
@@ -336,6 +343,7 @@ func (svc *Service) queueOffer(tx domain.Tx, by domain.Actor, terms referral.New
 	}
 	// When several cases are offered together, terms describes several people. Each case stores only what is about its own person.
 	ownTerms := terms.Alone(rec.Case)
+	ownTerms.Health = offer.summary.Health
 	correspondence := record.Correspondence{
 		Told:    referral.Told{Summary: &offer.summary, Danger: offer.danger},
 		Terms:   &ownTerms,

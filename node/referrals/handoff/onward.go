@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/checks/obstacles"
@@ -13,10 +15,9 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Onward returns the offer that sends on somebody who was received here: back
-// to where they came from, or to a third balai. Nothing is sent by it: it is the
-// beginning of an Offer or of something prepared.
-func (svc *Service) Onward(
+// onwardOffer returns the offer that sends on somebody who was received here: back to where they came from, or to a
+// third balai. It has the texts with which the referral form of that case would begin.
+func (svc *Service) onwardOffer(
 	ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.NewOnward,
 ) (o referral.NewOffer, err error) {
 	if err := domain.JoinFieldErrors(in.Check()...); err != nil {
@@ -36,14 +37,20 @@ func (svc *Service) Onward(
 		if err := record.CheckNotSentOn(r, rec); err != nil {
 			return err
 		}
+		text, err := svc.referralText(r, rec.Case)
+		if err != nil {
+			return err
+		}
 		o = referral.NewOffer{
 			Kind:        referral.Transfer,
 			Cases:       []domain.CaseID{rec.Case},
 			To:          cmp.Or(in.To, rec.From),
 			Residential: rec.Residential,
 			Follows:     id,
-			Reason:      in.Reason + ": " + in.Text,
-			Wanted:      cmp.Or(in.Wanted, "menerima kembali PM yang dirujuk"),
+			Reason:      strings.ToUpper(in.Reason[:1]) + in.Reason[1:] + ": " + in.Text,
+			Wanted:      cmp.Or(in.Wanted, referral.WantedBack),
+			Given:       text.Given,
+			Health:      text.Health,
 			Basis:       in.Basis,
 			BasisWhy:    in.BasisWhy,
 		}
@@ -59,9 +66,17 @@ func (svc *Service) Onward(
 	return o.WithDefaults(), nil
 }
 
-// SendOn is Onward and Offer in one step.
+func (svc *Service) referralText(tx domain.Tx, id domain.CaseID) (referral.CaseText, error) {
+	c, err := domain.CaseOf(tx, id)
+	if err != nil {
+		return referral.CaseText{}, err
+	}
+	return caseload.ReferralText(tx, c, svc.records.Now().In(svc.cfg.Zone))
+}
+
+// SendOn offers somebody who was received here to the balai that they came from, or to a third. The errors are those of Offer.
 func (svc *Service) SendOn(ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.NewOnward) (referral.Handoff, error) {
-	o, err := svc.Onward(ctx, by, id, in)
+	o, err := svc.onwardOffer(ctx, by, id, in)
 	if err != nil {
 		return referral.Handoff{}, err
 	}

@@ -2,7 +2,6 @@ package handoff_test
 
 import (
 	"crypto/ed25519"
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -248,9 +247,8 @@ func TestOnlyWhoWasReceivedIsSentOn(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "received")
 		srk := s.srk
-		onward := func() error {
-			return errorOf(srk.service.Onward(t.Context(), head, s.h, referral.NewOnward{Reason: "dikembalikan", Text: "needs a hospital"}))
-		}
+		back := referral.NewOnward{Reason: "dikembalikan", Text: "needs a hospital", Basis: domain.ByPublicTask, BasisWhy: "letter 7"}
+		onward := func() error { return errorOf(srk.service.SendOn(t.Context(), head, s.h, back)) }
 		following := letter("GWA", s.there)
 		following.Follows = s.h
 		for name, edit := range map[string]func(*handoff.Record){
@@ -262,7 +260,7 @@ func TestOnlyWhoWasReceivedIsSentOn(t *testing.T) {
 			srk.given(s.h, edit).refuses(name, onward(), domain.Conflict)
 			srk.given(s.h, edit).refuses(name+", as an offer", srk.tryOffer(following), domain.Conflict)
 		}
-		s.wantError(errors.Join(onward(), srk.tryOffer(following)), nil)
+		s.wantError(srk.tryOffer(following), nil)
 	})
 }
 

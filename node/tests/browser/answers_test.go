@@ -180,10 +180,10 @@ func (d *day) onwardAndBack() {
 
 	there.visit("/rujukan/" + string(h.ID))
 	there.click("Teruskan ke balai lain")
-	there.fill("to", d.beyond.Code)
+	there.pick("to", d.beyond.Code)
 	there.pick("residential", "1")
 	there.fill("wanted", "kursi roda")
-	there.fill("text", "bengkel alat bantu hanya ada di sana")
+	there.fill("reason", "bengkel alat bantu hanya ada di sana")
 	there.fill("basis", "vital interest")
 	there.fill("basisWhy", "tidak dapat bergerak")
 	there.submit()
@@ -198,7 +198,7 @@ func (d *day) onwardAndBack() {
 
 	beyond.visit("/rujukan/" + string(on))
 	beyond.click("Kembalikan ke balai asal")
-	beyond.fill("text", "alat sudah dipasang")
+	beyond.fill("reason", "alat sudah dipasang")
 	beyond.pick("residential", "1")
 	beyond.fill("basis", "vital interest")
 	beyond.fill("basisWhy", "pulang ke asrama")

@@ -47,7 +47,8 @@ func (v *pageRequest) fillGroupAnswer(f *ui.Form, g *groupView) error {
 		if p := waitingProposal(row.Handoff); p != nil && p.What.Act != "accept" { // one press must not overrule a colleague
 			g.rows[i].proposed = false
 		}
-		if !row.ArrivedBefore.IsZero() && !proposesLead(row.Handoff) { // they live here, and keep their lead
+		v.fillProposed(f, row)
+		if !row.ArrivedBefore.IsZero() { // they live here, and keep their lead
 			own := ui.NewForm(nil)
 			v.carers(own, row.ID)
 			f.Set(row.field("worker"), own.Value("worker"))
@@ -158,6 +159,8 @@ func (v *pageRequest) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, p
 			f.AddFault(prefix+"act", v.T("proposed.unseen"))
 		case page == referral.PhaseAnswer && hasLostProposal(h, f.Value(prefix+seenField)):
 			f.AddFault(prefix+"act", v.T("proposed.gone"))
+		case page == referral.PhaseAnswer:
+			v.questionRefusal(f, prefix)
 		case page == referral.PhaseDeparture:
 			v.resolveNone(f, prefix+"form.belongings", nothingBrought)
 			v.questionDepartureDay(f, h)
@@ -196,9 +199,7 @@ func (v *pageRequest) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase r
 		if err != nil {
 			return step, err
 		}
-		if proposal := waitingProposal(h); phase == referral.PhaseAnswer && proposal != nil && proposal.What.Act == p.Act {
-			p.Said = withProposed(p.Said, proposal.What.Said)
-		}
+		v.readRefusal(own, &p)
 		step.People = append(step.People, p)
 	}
 	return step, nil

@@ -102,8 +102,6 @@ func (v *pageRequest) findStep(h referral.Handoff) (stepLink, error) {
 		slug = "terima-bersyarat"
 	case slug == "tolak" && f.Value("redirect") != "":
 		slug = "alihkan"
-	case (slug == "kembalikan" || slug == "teruskan") && h.Box == referral.In && h.Stage == "received":
-		return stepLink{Slug: slug, Act: "onward"}, nil
 	}
 	if s, can := (handoffView{steps: stepsOf(h)}).step(slug); can {
 		return s, nil
@@ -223,8 +221,6 @@ func (v *pageRequest) checkStep(f *ui.Form, h referral.Handoff, s stepLink) erro
 		v.resolveNone(f, "form.belongings", nothingBrought)
 		v.questionDepartureDay(f, h)
 		return domain.JoinFieldErrors(f.FieldErrors...)
-	case "onward":
-		return domain.JoinFieldErrors(bedFieldErrors(f)...)
 	}
 	return nil
 }
@@ -234,8 +230,6 @@ func (v *pageRequest) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err 
 		return err
 	}
 	switch {
-	case s.Act == "onward":
-		return v.onward(f, h, s)
 	case s.Act == "lay-aside":
 		_, err = v.Handoffs.LayAside(v.Ctx, v.By, h.ID)
 	case s.Prepare:
@@ -277,29 +271,9 @@ func (v *pageRequest) dropOtherAnswers(h referral.Handoff, given string) {
 	}
 }
 
-// onward sends on somebody who was received here, in one step: the letter is
-// made of what the handoff before it said.
-func (v *pageRequest) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
-	in := ui.Read[referral.NewOnward](f, "reason", "text", "basis", "basisWhy")
-	if s.Slug == "teruskan" {
-		in.Reason, in.To, in.Wanted = cmp.Or(in.Reason, "diteruskan"), domain.BalaiCode(f.Value("to")), f.Trim("wanted")
-	}
-	in.Reason = cmp.Or(in.Reason, "dikembalikan")
-	o, err := v.Handoffs.Onward(v.Ctx, v.By, h.ID, in)
-	if err != nil {
-		return err
-	}
-	o.Residential = f.Value(bedField) == bedAnswer(true)
-	return v.sendReferral(f, referral.NewDraft{Offer: &o})
-}
-
 // reasonOptions are the coded reasons of an act.
 func (v *pageRequest) reasonOptions(act string) []ui.Option {
-	list := referral.ActReasons(act)
-	if act == "onward" {
-		list = referral.Onwards
-	}
-	return sliceutil.Map(list, func(r string) ui.Option { return ui.Option{Value: r, Label: i18n.Reason(v.Ctx, r)} })
+	return sliceutil.Map(referral.ActReasons(act), func(r string) ui.Option { return ui.Option{Value: r, Label: i18n.Reason(v.Ctx, r)} })
 }
 
 // connectedOptions are the balai that have a node, but for some.

@@ -277,7 +277,7 @@ func (v *pageRequest) onwardLinks(h handoffView) []ui.NavItem {
 		return nil
 	}
 	return []ui.NavItem{
-		{Href: h.path() + "/kembalikan", Label: v.T("handoff.step.kembalikan")},
-		{Href: h.path() + "/teruskan", Label: v.T("handoff.step.teruskan")},
+		{Href: onwardPath(h.Handoff, sendsBack), Label: v.T("handoff.step.kembalikan")},
+		{Href: onwardPath(h.Handoff, sendsOn), Label: v.T("handoff.step.teruskan")},
 	}
 }

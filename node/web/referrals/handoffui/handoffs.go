@@ -2,7 +2,6 @@ package handoffui
 
 import (
 	"cmp"
-	"context"
 	"net/url"
 
 	"serasi/node/domain"
@@ -18,7 +17,6 @@ import (
 type Handoffs interface {
 	referral.Service
 	// Onward is the offer that sends on somebody who was received here.
-	Onward(ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.NewOnward) (referral.NewOffer, error)
 }
 
 func handoffRoutes(r router) {

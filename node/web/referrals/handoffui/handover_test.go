@@ -2,7 +2,6 @@ package handoffui_test
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"testing"
 
@@ -100,10 +99,6 @@ func (d *moreHandoffs) ActOnGroup(
 	return d.Group(ctx, by, id)
 }
 
-func (d *moreHandoffs) Onward(context.Context, domain.Actor, domain.HandoffID, referral.NewOnward) (referral.NewOffer, error) {
-	return referral.NewOffer{Kind: referral.Transfer, Residential: d.H.Residential}, nil
-}
-
 func newMoreHandoffs(t *testing.T) (*webtest.World, *moreHandoffs) {
 	d := &moreHandoffs{FakeHandoffs: &webtest.FakeHandoffs{}}
 	w := webtest.New(t, webtest.WithHandoffs(d.FakeHandoffs), func(c *webtest.Config) { c.Handoffs = d })
@@ -135,19 +130,6 @@ func TestAGroupStartsUnanswered(t *testing.T) {
 	people := d.step.People
 	if len(people) != 1 || people[0].Said.Form["condition"] != "demam" || people[0].Said.Form["belongings"] != "satu tas" {
 		t.Errorf("saved %+v", d.step)
-	}
-}
-
-func TestAnOnwardReferralAsksAboutTheBed(t *testing.T) {
-	w, d := newMoreHandoffs(t)
-	d.H = onTheWay("")
-	d.H.Stage, d.H.Actions = "received", nil
-	if a := w.Post(handoffPath+"/kembalikan", "text", "pulang"); a.StatusCode != http.StatusUnprocessableEntity || !a.Has("#f-residential") {
-		t.Errorf("without an answer: %d", a.StatusCode)
-	}
-	w.Post(handoffPath+"/kembalikan", "text", "pulang", "residential", "0")
-	if o := d.LastPrepared.Offer; o == nil || o.Residential {
-		t.Errorf("prepared %+v", o)
 	}
 }
 

@@ -1,7 +1,6 @@
 package handoffui
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -32,7 +31,7 @@ func decidesProposal(h referral.Handoff) bool {
 
 // needsHead is false for the steps that workers take themselves.
 func needsHead(act string) bool {
-	return !slices.Contains([]string{"depart", "receive", "onward", "lay-aside"}, act)
+	return !slices.Contains([]string{"depart", "receive", "lay-aside"}, act)
 }
 
 // seenField is the hidden field that says which proposal stood on the page of a form.
@@ -55,30 +54,6 @@ func overlooksProposal(h referral.Handoff, act, seenMark string) bool {
 // hasLostProposal reports whether a form showed a proposal that no longer waits, although the offer is still unanswered.
 func hasLostProposal(h referral.Handoff, seenMark string) bool {
 	return seenMark != "" && waitingProposal(h) == nil && h.Awaits(referral.PhaseAnswer)
-}
-
-// withProposed completes the head's answer with the proposal for the same answer. What the head typed for the person stays.
-func withProposed(typed, proposed referral.StepInput) referral.StepInput {
-	if typed.Text == "" {
-		typed.Text, typed.Conditional = proposed.Text, proposed.Conditional
-	}
-	typed.Worker = cmp.Or(typed.Worker, proposed.Worker)
-	typed.Separation = cmp.Or(typed.Separation, proposed.Separation)
-	typed.Reason, typed.Expected = proposed.Reason, proposed.Expected // the form has these only for the whole group
-	return typed
-}
-
-func proposesLead(h referral.Handoff) bool {
-	p := waitingProposal(h)
-	return p != nil && p.What.Act == "accept" && p.What.Said.Worker != ""
-}
-
-// defaultLeadLabel says who leads a person of a group for whom the head chooses nobody.
-func (v *pageRequest) defaultLeadLabel(h referral.Handoff) string {
-	if proposesLead(h) {
-		return v.T("group.proposed.lead", "name", v.NameOf(h.Proposal.What.Said.Worker))
-	}
-	return v.T("group.same")
 }
 
 // A stateBoxHead is what the state box of a handoff says in large, and its buttons.

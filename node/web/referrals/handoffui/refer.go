@@ -30,14 +30,17 @@ func (v *pageRequest) referPage() error {
 	if isUnreferable(advice) {
 		return v.showUnreferable(advice)
 	}
-	f := v.DraftForm(referDraft, v.CaseID())
+	f := v.referralForm()
 	drafted := f.Value("to")
+	if err := v.fillOnward(f); err != nil {
+		return err
+	}
 	if id := v.Query("siapan"); id != "" {
 		if err := v.fillPrepared(f, id, advice); err != nil {
 			return err
 		}
 	}
-	if advice.After != "" && f.Value("siapan") == "" {
+	if advice.After != "" && f.Value("siapan") == "" && !isOnward(f) {
 		if err := v.fillRefused(f, advice); err != nil {
 			return err
 		}
@@ -127,7 +130,7 @@ func (v *pageRequest) restorePrepared(f *ui.Form, p referral.Draft, a directory.
 
 // refer sends the letter, or takes it on to the form for a partner.
 func (v *pageRequest) refer() error {
-	f := v.DraftForm(referDraft, v.CaseID())
+	f := v.referralForm()
 	switch f.Value("buat") {
 	case "mitra":
 		return v.toOutside(f)
@@ -158,6 +161,9 @@ func (v *pageRequest) offerOf(f *ui.Form) referral.NewOffer {
 	o := ui.Read[referral.NewOffer](f, offerFields...)
 	o.Cases, o.AnswerIn = []domain.CaseID{v.CaseID()}, time.Duration(days)*24*time.Hour
 	o.Residential = f.Value(bedField) == bedAnswer(true) && o.Kind == referral.Transfer
+	if o.Kind == referral.Transfer {
+		o.Follows = domain.HandoffID(f.Value(followsField))
+	}
 	return o
 }
 

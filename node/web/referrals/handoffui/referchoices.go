@@ -52,7 +52,11 @@ func (v *pageRequest) showRefer(f *ui.Form, a directory.Advice) error {
 		r.marks = referralparts.WithMark(r.marks, balaiIn(all, c.Code), ui.Mark{Label: strconv.Itoa(i + 1)})
 	}
 	r.marks = referralparts.WithMark(r.marks, balaiIn(all, v.Balai), ui.Mark{Label: v.T("refer.map.you"), Here: true})
-	return v.Show(ui.PageProps{Title: v.T("refer.title"), Head: v.T("refer.heading"), Form: f}, referBody(v, f, r))
+	page := ui.PageProps{Title: v.T("refer.title"), Head: v.T("refer.heading"), Form: f}
+	if direction := directionOf(f.Value(directionField)); isOnward(f) {
+		page.Head, page.Lead = v.T("handoff.step."+direction), v.T("handoff.step."+direction+".about")
+	}
+	return v.Show(page, referBody(v, f, r))
 }
 
 func (r referView) best() []directory.Choice { return r.connected[:min(len(r.connected), mostChoices)] }

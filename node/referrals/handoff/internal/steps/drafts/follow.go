@@ -176,7 +176,25 @@ func (svc *Service) withContent(tx domain.Tx, p referral.Draft, in referral.NewD
 		source.Text, source.FillsEmpty = earlier.Text, earlier.FillsEmpty
 	}
 	p.Source = &source
-	return svc.followed(tx, p)
+	if p, err = svc.followed(tx, p); err != nil {
+		return p, err
+	}
+	return svc.completed(tx, p)
+}
+
+// completed adds to a prepared offer the allergies and medicines that its writer has left out, so that the head reads
+// what will be sent. It comes after followed, which first replaces those sentences that are out of date.
+func (svc *Service) completed(tx domain.Tx, p referral.Draft) (referral.Draft, error) {
+	if p.What.Offer == nil || len(p.Outdated) > 0 {
+		return p, nil
+	}
+	offer, err := WithCharts(tx, *p.What.Offer, svc.cfg.Now())
+	if err != nil {
+		return p, err
+	}
+	p.What.Offer = &offer
+	p.Source.Healths, err = svc.currentHealths(tx, p.What)
+	return p, err
 }
 
 // CheckCurrent refuses to sign p unless it says what its cases say now.

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
+	"time"
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
@@ -28,6 +30,40 @@ func withHealths(what referral.NewDraft, healths map[domain.CaseID]string) refer
 		what.Offer = &o
 	}
 	return what
+}
+
+// WithCharts returns o with the allergies and medicines that the case of each of its people has today. Every offer passes
+// through it, when it is prepared and when it is signed, so no form or call can leave them out. tx has opened the cases.
+func WithCharts(tx domain.Tx, o referral.NewOffer, now time.Time) (referral.NewOffer, error) {
+	o.Healths = maps.Clone(o.Healths)
+	for _, id := range o.Cases {
+		c, err := domain.CaseOf(tx, id)
+		if err != nil {
+			return o, err
+		}
+		text, err := caseload.CompleteHealthText(tx, c, o.HealthOf(id), now)
+		if err != nil {
+			return o, err
+		}
+		o = withHealthOf(o, id, text)
+	}
+	return o, nil
+}
+
+// withHealthOf never writes to the shared text of a group, which the other people's cases and letters get too.
+func withHealthOf(o referral.NewOffer, id domain.CaseID, text string) referral.NewOffer {
+	if text == strings.TrimSpace(o.HealthOf(id)) {
+		return o
+	}
+	if len(o.Cases) == 1 && o.Healths[id] == "" {
+		o.Health = text
+		return o
+	}
+	if o.Healths == nil {
+		o.Healths = map[domain.CaseID]string{}
+	}
+	o.Healths[id] = text
+	return o
 }
 
 // currentHealths returns what the cases say now about each person who has a health text of their own in what.
