@@ -410,6 +410,7 @@ type Arrival struct {
 	Age         *int      `json:"age,omitempty"`        // In years, roughly
 	Alert       string    `json:"alert,omitempty"`      // What must be known at once, such as seizures
 	Appointment time.Time `json:"appointment,omitzero"` // Today; from then on the visitor goes ahead
+	Born        string    `json:"born,omitempty"`       // If it is known: 1958-08-17, 1958-08 or 1958. The age then follows from it
 	BroughtBy   string    `json:"broughtBy,omitempty"`
 	Case        string    `json:"case,omitempty"`     // A case of this person. If it goes on, its worker is told
 	Desk        string    `json:"desk,omitempty"`     // Its letter; without it: the first open desk
@@ -2416,6 +2417,36 @@ type Entries struct {
 	At      time.Time         `json:"at,omitzero"`
 }
 
+// EntryDose is the schema EntryDose of the OpenAPI document.
+type EntryDose struct {
+	Day       string    `json:"day"`
+	Medicine  string    `json:"medicine"`
+	What      string    `json:"what"`
+	Time      string    `json:"time"`
+	Outcome   string    `json:"outcome"`
+	Remark    string    `json:"remark,omitempty"`
+	Step      uint64    `json:"step"`
+	At        time.Time `json:"at"`
+	GivenAt   time.Time `json:"givenAt,omitzero"`    // When it happened. Absent in entries of release 0.5 and earlier
+	Estimated bool      `json:"estimated,omitempty"` // Nobody has entered givenAt, so do not show it
+	Giver     string    `json:"giver,omitempty"`     // Who gave it, if not its author
+	Extra     bool      `json:"extra,omitempty"`     // It answers no due dose
+	Replaces  string    `json:"replaces,omitempty"`  // Opaque: the entries of other balai that it corrects
+}
+
+// EntryOutline is the schema EntryOutline of the OpenAPI document.
+type EntryOutline struct {
+	Kind    string    `json:"kind"`
+	Claim   string    `json:"claim,omitempty"`
+	Change  string    `json:"change,omitempty"`
+	Text    string    `json:"text,omitempty"`
+	Written time.Time `json:"written"`
+	By      string    `json:"by,omitempty"`
+	Balai   string    `json:"balai,omitempty"`
+	InPart  bool      `json:"inPart,omitempty"` // It loses only the answers that were copied from the marked entry
+	Danger  string    `json:"danger,omitempty"` // Of a high-risk flag that rests on the marked answers
+}
+
 // Erasure is the schema Erasure of the OpenAPI document.
 type Erasure struct {
 	ID            string    `json:"id"`
@@ -2788,24 +2819,29 @@ type FigureCheck struct {
 
 // FileEntry is the schema FileEntry of the OpenAPI document.
 type FileEntry struct {
-	ID             string    `json:"id"`   // For a note, a document or a record: its own id
-	Kind           string    `json:"kind"` // Its table, such as documents, notes, persons (a claim), allergies or form answers
-	Claim          string    `json:"claim,omitempty"`
-	Text           string    `json:"text,omitempty"` // Enough to recognise it; absent after a handover
-	Written        time.Time `json:"written"`
-	By             string    `json:"by,omitempty"`
-	Balai          string    `json:"balai,omitempty"`
-	Movable        bool      `json:"movable,omitempty"`        // It can be moved to the right case
-	InOffer        bool      `json:"inOffer,omitempty"`        // Marking it withdraws the offer of the case, unless that is accepted
-	Change         string    `json:"change,omitempty"`         // Of a change: edit, absence, return, bed, stay end, approval, goal result, task done, withdrawal, refusal, ban, closure, reopening or death
-	Of             string    `json:"of,omitempty"`             // The kind that it is about: of a change, its record; of a note or a risk entry, an incident
-	Changed        bool      `json:"changed,omitempty"`        // A record that was changed later. Marking it takes out all of it, not the change
-	EarlierUnknown bool      `json:"earlierUnknown,omitempty"` // What the change replaced is not kept, so it cannot come back
-	NeedsSecond    bool      `json:"needsSecond,omitempty"`    // Two people must mark it, one of them a supervisor or the head
-	AskedBy        string    `json:"askedBy,omitempty"`        // The first of the two
-	Asked          time.Time `json:"asked,omitzero"`           // When the first of the two asked
-	Obstacle       string    `json:"obstacle,omitempty"`       // Why it cannot be taken back now. Only if you ask for one entry
-	First          string    `json:"first,omitempty"`          // The entry that must be taken back first. Only if you ask for one entry
+	ID              string         `json:"id"`   // For a note, a document or a record: its own id
+	Kind            string         `json:"kind"` // Its table, such as documents, notes, persons (a claim), allergies or form answers
+	Claim           string         `json:"claim,omitempty"`
+	Text            string         `json:"text,omitempty"` // Enough to recognise it; absent after a handover
+	Written         time.Time      `json:"written"`
+	By              string         `json:"by,omitempty"`
+	Balai           string         `json:"balai,omitempty"`
+	Movable         bool           `json:"movable,omitempty"`         // It can be moved to the right case
+	InOffer         bool           `json:"inOffer,omitempty"`         // Marking it withdraws the offer of the case, unless that is accepted
+	Change          string         `json:"change,omitempty"`          // Of a change: edit, absence, return, bed, stay end, approval, goal result, task done, withdrawal, refusal, ban, closure, reopening or death
+	Of              string         `json:"of,omitempty"`              // The kind that it is about: of a change, its record; of a note or a risk entry, an incident
+	Changed         bool           `json:"changed,omitempty"`         // A record that was changed later. Marking it takes out all of it, not the change
+	EarlierUnknown  bool           `json:"earlierUnknown,omitempty"`  // What the change replaced is not kept, so it cannot come back
+	NeedsSecond     bool           `json:"needsSecond,omitempty"`     // Two people must mark it, one of them a supervisor or the head
+	AskedBy         string         `json:"askedBy,omitempty"`         // The first of the two
+	Asked           time.Time      `json:"asked,omitzero"`            // When the first of the two asked
+	Obstacle        string         `json:"obstacle,omitempty"`        // Why it cannot be taken back now. Only if you ask for one entry
+	First           string         `json:"first,omitempty"`           // The entry that must be taken back first. Only if you ask for one entry
+	FirstEntry      *EntryOutline  `json:"firstEntry,omitempty"`      // What first is, and who wrote it
+	MayRetractFirst bool           `json:"mayRetractFirst,omitempty"` // Otherwise ask its author or a supervisor
+	Along           []EntryOutline `json:"along,omitempty"`           // The other entries that go with it. Only if you ask for one entry
+	Doses           []EntryDose    `json:"doses,omitempty"`           // All doses that go with it. Of a medicine only if you ask for one entry
+	MayCorrectDoses bool           `json:"mayCorrectDoses,omitempty"` // You may undo one dose alone, with writeDose and the outcome slip
 }
 
 // FileFormat is the schema FileFormat of the OpenAPI document.
@@ -5289,6 +5325,7 @@ type NewRestriction struct {
 
 // NewRetraction is the schema NewRetraction of the OpenAPI document.
 type NewRetraction struct {
+	Doses  int    `json:"doses,omitempty"`  // Needed for a day with several doses: how many listEntries shows. All of them go
 	Entry  string `json:"entry"`            // Its id in listEntries
 	MoveTo string `json:"moveTo,omitempty"` // Id or number of the case to which this note or document belongs
 	Reason string `json:"reason"`
@@ -8492,8 +8529,9 @@ type VisitRecipient struct {
 // Visitor is the schema Visitor of the OpenAPI document.
 type Visitor struct {
 	Name      string `json:"name,omitempty"`
-	Sex       string `json:"sex,omitempty"` // L or P
-	Age       *int   `json:"age,omitempty"` // In years, roughly
+	Sex       string `json:"sex,omitempty"`  // L or P
+	Age       *int   `json:"age,omitempty"`  // In years, roughly
+	Born      string `json:"born,omitempty"` // If it is known: 1958-08-17, 1958-08 or 1958. The age then follows from it
 	Need      string `json:"need"`
 	BroughtBy string `json:"broughtBy,omitempty"`
 	Disabled  bool   `json:"disabled,omitempty"` // Has a disability, and so goes first

@@ -39,6 +39,15 @@ type FileEntry struct {
 	Obstacle       string        `json:"obstacle,omitempty" doc:"Why it cannot be taken back now. Only if you ask for one entry"`
 	First          string        `json:"first,omitempty" doc:"The entry that must be taken back first. Only if you ask for one entry"`
 
+	FirstEntry      *EntryOutline `json:"firstEntry,omitempty" doc:"What first is, and who wrote it"`
+	MayRetractFirst bool          `json:"mayRetractFirst,omitempty" doc:"Otherwise ask its author or a supervisor"`
+
+	Along           []EntryOutline `json:"along,omitempty" doc:"The other entries that go with it. Only if you ask for one entry"`
+	Doses           []EntryDose    `json:"doses,omitempty" doc:"All doses that go with it. Of a medicine only if you ask for one entry"`
+	MayCorrectDoses bool           `json:"mayCorrectDoses,omitempty" doc:"You may undo one dose alone, with writeDose and the outcome slip"`
+
+	Medicine *care.Medicine `json:"-"` // Text has it in Indonesian, and a page writes it in the reader's language
+
 	kept       KeptChange
 	rows       []revocation.RowRef // its own first
 	handoff    domain.HandoffID
@@ -184,6 +193,7 @@ func (f *caseTx) entries(tables ...table.Name) (all []FileEntry, err error) {
 		all[i].Text = excerpt(e.Text)
 		if f.c.State == domain.HandedOver {
 			all[i].Text, all[i].Movable = "", false
+			all[i].Medicine, all[i].Doses = nil, nil
 		}
 	}
 	return all, nil
@@ -279,7 +289,7 @@ type EntryQuery struct {
 func (q EntryQuery) fits(e FileEntry) bool {
 	isAbout := q.About == nil || slices.Contains(q.About, cmp.Or(e.Of, e.Kind))
 	isNamed := q.ID == "" || e.ID == q.ID
-	return isAbout && isNamed && !e.Written.Before(q.Since)
+	return isAbout && isNamed && !e.LastWritten().Before(q.Since)
 }
 
 // Entries returns the entries of a case that by may mark as entered in error, newest first.
@@ -297,22 +307,40 @@ func (cs *Cases) Entries(ctx context.Context, by domain.Actor, id domain.CaseID,
 	if q.About != nil {
 		tables = slices.DeleteFunc(tables, func(t table.Name) bool { return t != table.Changes && !slices.Contains(q.About, t) })
 	}
-	key := func(e FileEntry) paging.Key { return newestFirst(e.Written, e.ID+string(e.Kind)) }
+	key := func(e FileEntry) paging.Key { return newestFirst(e.LastWritten(), e.ID+string(e.Kind)) }
 	return pageOf(q.Cursor, q.Limit, key, func() (list []FileEntry, err error) {
 		err = cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofEntries, func(r *domain.GuardedTx) error {
 			u, err := cs.openEntries(r, by, id, actsToListEntries)
 			if err != nil {
 				return err
 			}
-			list, err = u.entries(tables...)
-			list = slices.DeleteFunc(list, func(e FileEntry) bool {
-				return !q.fits(e) || u.mayRetract(e) != nil || u.checkLetterIsVoid(e) != nil
-			})
-			if err != nil || q.ID == "" || len(list) == 0 {
-				return err
-			}
-			return versions{u.caseTx}.noteObstacle(&list[0])
+			list, err = u.retractable(tables, q)
+			return err
 		})
-		return list, err
+		if err != nil {
+			return nil, err
+		}
+		if q.ID == "" || len(list) == 0 {
+			return list, nil
+		}
+		return list, cs.previewRetraction(ctx, by, id, &list[0])
 	})
+}
+
+// retractable lists the entries that fit q and that the user may retract. Of a single one it also says what stands in the way.
+func (u entryUser) retractable(tables []table.Name, q EntryQuery) ([]FileEntry, error) {
+	list, err := u.entries(tables...)
+	if err != nil {
+		return nil, err
+	}
+	list = slices.DeleteFunc(list, func(e FileEntry) bool {
+		return !q.fits(e) || u.mayRetract(e) != nil || u.checkLetterIsVoid(e) != nil
+	})
+	if q.ID == "" || len(list) == 0 {
+		return list, nil
+	}
+	if err := (versions{u.caseTx}).noteObstacle(&list[0]); err != nil {
+		return nil, err
+	}
+	return list, u.describeFirst(&list[0])
 }

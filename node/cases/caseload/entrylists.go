@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 
 	"serasi/node/cases/caseload/caseforms"
@@ -144,7 +145,8 @@ func medicineEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	steps, err1 := records[care.Medicine](f.tx, t, f.c.ID)
 	rounds, err2 := records[care.Round](f.tx, table.Rounds, f.c.ID)
 	list, err3 := entriesOf(f, t, func(r care.Record[care.Medicine], e *FileEntry) bool {
-		e.Text = r.Data.InWords()
+		e.Text, e.Medicine = r.Data.InWords(), new(r.Data)
+		e.Medicine.Prescription = r.Data.Decoded()
 		e.visibility.needs(groupsOfMedicine(steps, r.Data.Line)...)
 		e.hasOthers = beginsLine(r, steps) && slices.ContainsFunc(rounds, func(round roundRecord) bool {
 			isOfColleague := round.By != r.By && e.takesAlong(round.Balai, f.cfg.Balai)
@@ -174,8 +176,9 @@ func groupsOfMedicine(steps []care.Record[care.Medicine], line care.ID) (groups 
 func roundEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	steps, err1 := records[care.Medicine](f.tx, table.Medicines, f.c.ID)
 	list, err2 := entriesOf(f, t, func(r care.Record[care.Round], e *FileEntry) bool {
-		e.Text = r.Data.InWords()
+		e.Text = strconv.Itoa(len(r.Data.Doses)) + " dosis, " + r.Data.InWords() // the count survives the cut to an excerpt
 		for _, dose := range r.Data.Doses {
+			e.Doses = append(e.Doses, EntryDose{Day: r.Data.Day, Dose: dose.Decoded()})
 			e.visibility.needs(groupsOfMedicine(steps, dose.Medicine)...)
 		}
 		return true

@@ -41,6 +41,7 @@ type removal struct {
 	withdrawn []domain.Consent    // that stood until now
 	restored  []domain.ConsentID  // that a change in error had ended
 	signs     []revocation.RowRef // under which signs that are gone may have travelled with another case of the person
+	lostSigns []danger.Sign       // that the removed answers gave
 }
 
 func (f *caseTx) takeOut(of RetractionRow) (*removal, error) {
@@ -220,6 +221,7 @@ func (r *removal) signsOfAnswers(before []watchedSheet) error {
 	standing := danger.Mark{Signs: signsOfSheets(after)}
 	for _, s := range signsOfSheets(before) {
 		if !standing.Has(s.ID) {
+			r.lostSigns = append(r.lostSigns, s)
 			if err := r.sign(s.ID); err != nil {
 				return err
 			}

@@ -26,6 +26,7 @@ import (
 //   - removal.go moves its rows into table.RetractedRows.
 //   - ownership.go says whose rows go, and whose stay.
 //   - versions.go makes a change of a record an entry, by keeping the version that it replaced.
+//   - retractpreview.go says beforehand what else goes with it.
 //   - retractmove.go puts a note or a document into the right case.
 //   - retractquotes.go finds the signed letters that quote the entry.
 //   - retractreview.go has the supervisor's review, the undo, and the destruction after 30 days.
@@ -98,6 +99,7 @@ type NewRetraction struct {
 	Reason string `json:"reason" enum:"wrong-person,wrong-content,duplicate"`
 	Why    string `json:"why,omitempty" doc:"More words for the supervisor. They stay at this balai. Needed for aid in a signed report"`
 	MoveTo string `json:"moveTo,omitempty" doc:"Id or number of the case to which this note or document belongs"`
+	Doses  int    `json:"doses,omitempty" doc:"Needed for a day with several doses: how many listEntries shows. All of them go"`
 }
 
 func (in NewRetraction) check() error {
@@ -133,6 +135,9 @@ func (cs *Cases) Retract(ctx context.Context, by domain.Actor, id domain.CaseID,
 		if err := u.checkLetterIsVoid(entry); err != nil {
 			return err
 		}
+		if err := in.checkDoses(entry); err != nil {
+			return err
+		}
 		if err := move.carryOut(r, u, entry); err != nil {
 			return err
 		}
@@ -164,9 +169,6 @@ func (u entryUser) takeBack(e FileEntry, in NewRetraction) (Retraction, error) {
 			out.State = stateAsked
 			return out, err
 		}
-	}
-	if e.Change == ChangeRefusal {
-		e.rows = append(e.rows, revocation.RefOf(table.Changes, e.kept.ID))
 	}
 	u.whyAidChanges = in.Why
 	row, err := u.retract(e, in)
@@ -232,6 +234,20 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 	if err := (aidLog{f}).checkRetraction(e, in.Why); err != nil {
 		return RetractionRow{}, err
 	}
+	row, err := f.newRetractionRow(e, in)
+	if err != nil {
+		return row, err
+	}
+	hasCopies := e.Kind != table.Changes || len(e.rows) > 1 // a restored version travels like any other
+	err = f.correcting(func() error { return f.applyRetraction(&row, feature.Retracted{Notify: hasCopies, InOffer: e.InOffer}) })
+	return row, err
+}
+
+// newRetractionRow names the rows that go with an entry. It stores nothing.
+func (f *caseTx) newRetractionRow(e FileEntry, in NewRetraction) (RetractionRow, error) {
+	if e.Change == ChangeRefusal {
+		e.rows = append(slices.Clip(e.rows), revocation.RefOf(table.Changes, e.kept.ID))
+	}
 	rows, err := f.rowsToRetract(e)
 	if err != nil {
 		return RetractionRow{}, err
@@ -248,12 +264,7 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 	if slices.Contains(reusesIDs, e.Kind) || slices.Contains(reusesIDs, e.Of) { // the author's clock may have been ahead
 		row.At = later(f.now, e.Written)
 	}
-	if err := domain.JoinFieldErrors(row.Check()...); err != nil {
-		return row, err
-	}
-	hasCopies := e.Kind != table.Changes || len(e.rows) > 1 // a restored version travels like any other
-	err = f.correcting(func() error { return f.applyRetraction(&row, feature.Retracted{Notify: hasCopies, InOffer: e.InOffer}) })
-	return row, err
+	return row, domain.JoinFieldErrors(row.Check()...)
 }
 
 // applyRetraction carries out a retraction that is new to the case, and saves the case. It completes and raises fact.

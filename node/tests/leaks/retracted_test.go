@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -95,7 +96,7 @@ func retractAll(t *testing.T, by *account, id string) {
 			t.Fatalf("the entries of %s: %d %v", kind, listed.status, err)
 		}
 		for _, e := range page.Items {
-			got := by.post(file+"/retractions", `{"entry":"`+e.ID+`","reason":"wrong-person"}`)
+			got := by.post(file+"/retractions", `{"entry":"`+e.ID+`","reason":"wrong-person","doses":`+strconv.Itoa(len(e.Doses))+`}`)
 			isValidLetter := kind == table.Letters && got.status == http.StatusConflict
 			if !got.ok() && got.status != http.StatusNotFound && !isValidLetter {
 				t.Errorf("an entry of %s: %d %s", kind, got.status, got.body)

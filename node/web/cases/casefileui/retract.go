@@ -1,9 +1,7 @@
 package casefileui
 
 import (
-	"cmp"
 	"strconv"
-	"strings"
 	"time"
 
 	"serasi/node/cases/caseload"
@@ -97,6 +95,7 @@ func (v *pageRequest) showRetractions(form *ui.Form) error {
 	page := ui.PageProps{Title: v.T("undo.entry"), Form: form}
 	if query.ID != "" && len(entries.Items) > 0 {
 		form.Action = v.retractPath(query.ID)
+		dropOutdatedConfirmation(form, entries.Items[0])
 		return v.Show(page, retractBody(v, form, entries.Items[0]))
 	}
 	if query.About != nil || !query.Since.IsZero() {
@@ -120,6 +119,7 @@ func (v *pageRequest) retract() error {
 		return v.showRetractions(form)
 	}
 	in := caseload.NewRetraction{Entry: v.Query("entri"), Reason: form.Value("reason"), Why: form.Trim("why"), MoveTo: form.Trim("moveTo")}
+	in.Doses = confirmedDoses(form)
 	if in.MoveTo != "" {
 		target, err := v.Cases.PreviewMove(v.Ctx, v.By, v.CaseID(), in)
 		if err != nil {
@@ -200,10 +200,8 @@ func (v *pageRequest) declineForm(e caseload.FileEntry) *ui.Form {
 }
 
 func (v *pageRequest) entryLine(e caseload.FileEntry, act ui.Act) ui.LineProps {
-	if i := strings.LastIndex(e.Text, ", "); cmp.Or(e.Of, e.Kind) == table.Consents && i >= 0 { // it ends with the recipient
-		e.Text = e.Text[:i] + v.WithBalaiNames(e.Text[i:])
-	}
-	return ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.Written), WhenNote: v.Author(e.By, e.Balai, e.Written), Act: act}
+	when := i18n.Time(v.Ctx, e.LastWritten())
+	return ui.LineProps{What: v.entryText(e), When: when, WhenNote: v.Author(e.By, e.Balai, e.Written), Act: act}
 }
 
 func (v *pageRequest) retractionLine(r caseload.Retraction) ui.LineProps {

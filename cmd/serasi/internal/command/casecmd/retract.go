@@ -41,6 +41,7 @@ func (a Commands) caseRetract() *cobra.Command {
 	f.StringVar(&in.Reason, "reason", "", "wrong-person, wrong-content, duplicate")
 	f.StringVar(&in.Why, "why", "", a.T("keterangan untuk supervisor", "more words for the supervisor"))
 	f.StringVar(&in.MoveTo, "move-to", "", a.T("pindahkan catatan atau dokumen ke kasus ini", "move the note or document to this case"))
+	f.IntVar(&in.Doses, "doses", 0, a.T("jumlah dosis hari itu; semuanya dikeluarkan", "how many doses that day has; all of them go"))
 	f.BoolVar(&marked, "marked", false, a.T("daftar yang sudah ditandai", "list what was marked"))
 	f.StringVar(&agree, "agree", "", a.T("setujui penandaan dengan ID ini", "agree to the marking with this id"))
 	f.StringVar(&undo, "undo", "", a.T("batalkan penandaan dengan ID ini; perlu dua orang", "undo this marking; takes two people"))
