@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
@@ -14,7 +15,17 @@ import (
 const (
 	askAboutDouble       = "Impor mungkin mendaftarkan orang ini dua kali. Bandingkan dengan kasus %s, lalu putuskan apakah orangnya sama."
 	askAboutHiddenDouble = "Impor mungkin mendaftarkan orang ini dua kali. Minta pemegang semua izin rahasia memeriksa kemungkinan ganda."
+
+	// askAboutOrdinaryDouble is followed by the other case's number. The task list reads these words, so they never change.
+	askAboutOrdinaryDouble = "Impor mungkin mendaftarkan orang ini dua kali, dan kasus yang lain tidak dirahasiakan. " +
+		"Bandingkan hari ini, dan gabungkan bila orangnya sama: "
 )
+
+// AsksAboutOrdinaryDouble reports whether the words of a task say that a confidential person may have an ordinary case
+// too. That is urgent, because staff without the grant see the person's name until the two cases are joined.
+func AsksAboutOrdinaryDouble(what string) bool {
+	return strings.HasPrefix(what, askAboutOrdinaryDouble)
+}
 
 func importedTwice(other domain.Case) string { return "imported twice " + other.Handle }
 
@@ -40,7 +51,10 @@ func (cs *Cases) ReportDouble(tx domain.Tx, older, newer domain.CaseID) error {
 		return err
 	}
 	what := askAboutHiddenDouble
-	if first.Covers(second) {
+	switch {
+	case first.NeedsGrant() && !second.NeedsGrant():
+		what = askAboutOrdinaryDouble + second.Number
+	case first.Covers(second):
 		what = fmt.Sprintf(askAboutDouble, second.Number)
 	}
 	f := cs.caseIn(tx, first, "")

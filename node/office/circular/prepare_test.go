@@ -90,7 +90,7 @@ func TestARefusedListNamesTheRowOfTheSpreadsheet(t *testing.T) {
 	const start = "Hari libur 2027\n\nday;name;kind\n2027-03-10;Idulfitri;libur nasional\n"
 	for brought, want := range map[string]string{
 		start + "\n11/03/2027;Idulfitri;libur nasional\n":                     "line 6 day",
-		start + "2027-03-11;Jum\x92at;libur nasional\n":                       "is not UTF-8 in row 5; in Excel, save it as CSV UTF-8",
+		start + "2027-03-11;Jum\x92at;libur nasional\n":                       "has a special sign in cell B5 that cannot be read",
 		start + "2027-03-11;Idulfitri;libur nasional;kedua\n":                 "line 5 kind: is followed by a cell",
 		start + "2027-03-11;\";cuti bersama\n2027-03-12;\";cuti bersama\n":    "line 5 name: has the error of a formula, or a stray",
 		start + strings.Repeat("2027-03-11;Idulfitri;libur nasional\n", 60):   "1 to 60 rows",

@@ -10,6 +10,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/office/importexport"
+	spreadsheet "serasi/node/office/importexport/sheet"
 )
 
 var readDay = time.Date(2026, 11, 22, 9, 0, 0, 0, time.FixedZone("WIB", 7*3600))
@@ -126,7 +127,7 @@ func TestReadCells(t *testing.T) {
 
 func TestCellName(t *testing.T) {
 	for want, at := range map[string][2]int{"A1": {0, 1}, "Z7": {25, 7}, "AA2": {26, 2}, "BC10": {54, 10}} {
-		if got := importexport.CellName(at[0], at[1]); got != want {
+		if got := spreadsheet.CellName(at[0], at[1]); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // A comparison says whose each row of one import is. The dry run makes one, and the run another.
 //
 // The cases that are hidden from the uploader are compared apart from the others, so that nothing which is shown
-// depends on them.
+// depends on them. The one exception is in formerlyordinary.go.
 type comparison struct {
 	of    ImportID
 	rows  []rowmatch.Row
@@ -24,6 +24,8 @@ type comparison struct {
 
 	visible, hidden map[int]rowmatch.Result
 	ungranted       map[int]bool // the rows that are confidential in a group for which the uploader has no grant
+
+	formerlyOrdinary map[int]domain.CaseID // the hidden case of each row that was imported while that case was ordinary
 }
 
 // uploaderOf has the grants that hold now. Those of a colleague do not count: the uploader knows every row, and would
@@ -115,6 +117,7 @@ func (c *comparison) catchUp(tx domain.Tx) (err error) {
 	if c.cases.changed {
 		visible := c.cases.list(false)
 		c.visible, c.hidden = rowmatch.Match(c.rows, visible), rowmatch.MatchHidden(c.rows, c.cases.list(true), visible)
+		c.findFormerlyOrdinary(visible)
 		c.cases.changed = false
 	}
 	c.given, err = casenumbers.Given(tx)

@@ -35,7 +35,13 @@ func (svc *Service) hideClosedRows(tx domain.Tx, by domain.Actor, u Upload, rows
 			return err
 		}
 	}
-	return svc.hideNowConfidential(tx, by, u, rows)
+	if err := svc.hideNowConfidential(tx, by, u, rows); err != nil {
+		return err
+	}
+	for i := range rows {
+		rows[i].concealHiddenCase()
+	}
+	return nil
 }
 
 // closed returns what is left of a row for somebody who may not read it.

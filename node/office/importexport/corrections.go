@@ -176,7 +176,7 @@ func (u Upload) Findings(r ImportRow, l domain.Language) (out []string) {
 			column = slices.Index(r.Places, column)
 		}
 		if column >= 0 {
-			text = strings.TrimSpace(cellAt(u.Headings, f.Column)+" "+CellName(column, cmp.Or(r.Line, r.No))) + ": " + text
+			text = strings.TrimSpace(cellAt(u.Headings, f.Column)+" "+sheet.CellName(column, cmp.Or(r.Line, r.No))) + ": " + text
 		}
 		out = append(out, text)
 	}

@@ -50,16 +50,17 @@ func TestDecodeCSV(t *testing.T) {
 	}
 }
 
-func TestAFileInACodePageIsRefusedWithItsFirstBadRow(t *testing.T) {
-	const advice = "; di Excel, simpan sebagai CSV UTF-8 atau .xlsx"
+func TestAFileInACodePageIsRefusedWithItsFirstBadCell(t *testing.T) {
+	const advice = " yang tidak terbaca; di Excel, simpan sebagai .xlsx, atau sebagai CSV UTF-8"
 	for name, tt := range map[string]struct{ file, want string }{
-		"Windows-1252":            {"Nama;Ket\r\n" + strings.Repeat("Siti;a\r\n", 80) + "Ma\x92ruf;b\r\nRen\xe9;c\r\n", "baris 82" + advice},
-		"at the start of a row":   {"Nama;Ket\r\r\x83ko;b\r", "baris 3" + advice},
-		"below a cell of lines":   {"Nama;Ket\nSiti;\"a\nb\nc\"\nRen\xe9;d\n", "baris 3" + advice},
-		"in a cell of lines":      {"Nama;Ket\nSiti;\"a\nb\n\xb15 km\"\n", "baris 2" + advice},
-		"a zero byte":             {"Nama;L/P\nAn\x00di;L\n", "baris 2" + advice},
-		"UTF-16 without its mark": {"N\x00a\x00m\x00a\x00\n\x00S\x00", "baris 1" + advice},
-		"a web page":              {"<table>\n<tr><td>Nama\n<td>Ket<tr><td>Ren\xe9<td>a</table>", "baris 2" + advice},
+		"Windows-1252":            {"Nama;Ket\r\n" + strings.Repeat("Siti;a\r\n", 80) + "Ma\x92ruf;b\r\nRen\xe9;c\r\n", "sel A82" + advice},
+		"at the start of a row":   {"Nama;Ket\r\r\x83ko;b\r", "sel A3" + advice},
+		"below a cell of lines":   {"Nama;Ket\nSiti;\"a\nb\nc\"\nRen\xe9;d\n", "sel A3" + advice},
+		"in a cell of lines":      {"Nama;Ket\nSiti;\"a\nb\n\xb15 km\"\n", "sel B2" + advice},
+		"at the start of a cell":  {"Nama;Jenis Kelamin;Umur\r\nSuwarni;P;71\r\nMbah Karso;L;\xb1 80\r\n", "sel C3" + advice},
+		"a zero byte":             {"Nama;L/P\nAn\x00di;L\n", "sel A2" + advice},
+		"UTF-16 without its mark": {"N\x00a\x00m\x00a\x00\n\x00S\x00", "sel A1" + advice},
+		"a web page":              {"<table>\n<tr><td>Nama\n<td>Ket<tr><td>Ren\xe9<td>a</table>", "sel A2" + advice},
 		"a register in JSON":      {"{\"people\": [\n{\"name\": \"Ren\xe9\"}]}", "baris 2 bukan teks UTF-8"},
 		"a picture":               {"\xff\xd8\xff\xe0\x00\x10JFIF\x00\x01\x01", domain.Indonesian.Words(noTable)},
 		"a PDF":                   {"%PDF-1.7\n%\xe2\xe3", domain.Indonesian.Words(noTable)},

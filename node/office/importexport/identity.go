@@ -87,12 +87,18 @@ func rememberedID(id ImportID, row int) string { return string(id) + "/" + rowID
 
 // remember lets later imports know the row by its identity, unless the case has that already.
 func (r *rowReader) remember(tx domain.Tx, of domain.CaseID) error {
+	c, err := domain.CaseOf(tx, of)
+	if err != nil {
+		return err
+	}
 	id := r.identity()
+	id.WhileOrdinary = !c.NeedsGrant()
 	known, err := stored.Rows[rowmatch.Identity](tx, table.RegisterRows, of)
 	isKnown := slices.ContainsFunc(known, func(have rowmatch.Identity) bool {
 		if id.HasIdentifier() {
 			have.Cells = id.Cells
 		}
+		have.WhileOrdinary = have.WhileOrdinary && id.WhileOrdinary // a row that has the mark needs no copy without it
 		return have == id
 	})
 	if err != nil || isKnown {

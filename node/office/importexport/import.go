@@ -3,7 +3,6 @@ package importexport
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"time"
 
 	"serasi/node/cases/caseload"
@@ -327,13 +326,4 @@ func (r ImportRow) is(state string) bool {
 type CellFault struct {
 	Column int    `json:"column"` // from 0; -1: the row as a whole
 	Words  string `json:"words"`
-}
-
-// CellName names a cell as a spreadsheet does: B7.
-func CellName(column, row int) string {
-	name := ""
-	for n := column; n >= 0; n = n/26 - 1 {
-		name = string(rune('A'+n%26)) + name
-	}
-	return name + strconv.Itoa(row)
 }

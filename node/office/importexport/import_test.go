@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport"
+	spreadsheet "serasi/node/office/importexport/sheet"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -34,7 +35,7 @@ func TestImport(t *testing.T) {
 		t.Fatal("the dry run opened a case")
 	}
 	bad := w.rows(u, importexport.RowBad)
-	if len(bad) != 1 || bad[0].No != 4 || importexport.CellName(bad[0].Faults[0].Column, bad[0].No) != "A4" {
+	if len(bad) != 1 || bad[0].No != 4 || spreadsheet.CellName(bad[0].Faults[0].Column, bad[0].No) != "A4" {
 		t.Errorf("bad rows %+v", bad)
 	}
 	if d := w.rows(u, importexport.RowDouble); len(d) != 1 || d[0].No != 6 || d[0].Same != 2 {

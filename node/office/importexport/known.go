@@ -18,6 +18,7 @@ const (
 	knownAgain       = "again"
 	knownHandedOver  = "handed over"
 	knownGone        = "gone"
+	knownHidden      = "hidden" // readers get knownNotCompared in its place
 )
 
 // A RowNews is something that a row says and its case lacks.
@@ -74,6 +75,10 @@ func casesAmong(targets []rowmatch.Target) (ids []domain.CaseID) {
 }
 
 func (k knownPeople) check(tx domain.Tx, read *rowReader, r *ImportRow) error {
+	if hidden := k.formerlyOrdinary[r.No]; hidden != "" {
+		r.followHidden(hidden)
+		return nil
+	}
 	result := k.visible[r.No]
 	r.follow(result)
 	if _, isRepeated := k.lines[r.No]; isRepeated {
@@ -191,5 +196,5 @@ func (r ImportRow) hasKnownCase() bool {
 
 // isPassedOn reports whether the case hears of what a held row says.
 func (r ImportRow) isPassedOn() bool {
-	return slices.Contains([]string{knownUnchanged, knownWithNews, knownNotCompared}, r.Known)
+	return slices.Contains([]string{knownUnchanged, knownWithNews, knownNotCompared, knownHidden}, r.Known)
 }

@@ -30,7 +30,8 @@ type knownCases struct {
 
 type knownCase struct {
 	rowmatch.Case
-	isHidden bool
+	isHidden     bool
+	ordinaryRows []rowmatch.Identity // only of a hidden case
 }
 
 // catchUp reads all cases once, and afterwards those that were written.
@@ -95,7 +96,12 @@ func (k *knownCases) keep(tx domain.Tx, c domain.Case, isWanted bool) error {
 	if isKept { // only this import can have added rows
 		described.Rows = was.Rows
 	}
-	now := knownCase{described, c.NeedsGrant() && k.authorizer.Check(tx, k.uploader, domain.Find, &c) != nil}
+	now := knownCase{Case: described, isHidden: c.NeedsGrant() && k.authorizer.Check(tx, k.uploader, domain.Find, &c) != nil}
+	if now.isHidden {
+		if now.ordinaryRows, err = k.ordinaryRows(tx, c, described); err != nil {
+			return err
+		}
+	}
 	k.all[c.ID] = now
 	k.changed = k.changed || !reflect.DeepEqual(was, now)
 	if now.isHidden { // it must not decide which ordinary cases are compared
@@ -152,6 +158,9 @@ func describeCase(tx domain.Tx, c domain.Case, zone *time.Location) (rowmatch.Ca
 		}
 	}
 	d.Stay = stayOfCase(c, d.Imported, zone)
+	if !d.Imported.IsZero() {
+		d.FirstRow = rowmatch.IdentityOf(imported, d.Stay)
+	}
 	former := rowmatch.DigestOf(c.FormerNumber)
 	if c.From != "" {
 		d.OtherNumbers = slices.DeleteFunc([]rowmatch.Digest{former, rowmatch.DigestOf(c.NumberThere)},
@@ -160,7 +169,7 @@ func describeCase(tx domain.Tx, c domain.Case, zone *time.Location) (rowmatch.Ca
 	}
 	d.Rows, err = stored.Rows[rowmatch.Identity](tx, table.RegisterRows, c.ID)
 	if len(d.Rows) == 0 && !d.Imported.IsZero() { // by 0.7 or earlier, or by another balai
-		row := rowmatch.IdentityOf(imported, d.Stay)
+		row := d.FirstRow
 		row.Number = former
 		d.Rows = []rowmatch.Identity{row}
 	}

@@ -68,6 +68,25 @@ func (r *rowReader) readReason(cell string) {
 	}
 }
 
+// reasonInRemarks returns the reason of leaving if a remark says that and nothing else, as "pulang ke keluarga" does.
+// It never returns a death, because a remark may be about a relative. actOn marks such a row for a person to read.
+func (r *rowReader) reasonInRemarks() string {
+	var reasons []string
+	for i, c := range r.signColumns {
+		cell := clean(cellAt(r.row.Cells, i))
+		if c.text != allRemark || !slices.Equal(c.signs(cell), []string{signLeft}) {
+			continue
+		}
+		if codes, isWhole := matchWords("reason", cell); isWhole {
+			reasons = withSigns(reasons, codes...)
+		}
+	}
+	if len(reasons) != 1 {
+		return ""
+	}
+	return reasons[0]
+}
+
 // dayIsYetToCome is isYetToLeave for the row's day of leaving, from whichever column is being read.
 func (r *rowReader) dayIsYetToCome() bool {
 	probe := r.begin(r.row)

@@ -9,6 +9,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"serasi/node/office/importexport"
+	spreadsheet "serasi/node/office/importexport/sheet"
 	"serasi/node/office/report"
 )
 
@@ -22,7 +23,7 @@ func styledWorkbook(t *testing.T) string {
 		{"Coret"},
 		{"Suro", nil, 1948, 2018},
 	} {
-		f.SetSheetRow("Sheet1", importexport.CellName(0, i+1), &row)
+		f.SetSheetRow("Sheet1", spreadsheet.CellName(0, i+1), &row)
 	}
 	for cell, style := range map[string]*excelize.Style{
 		"C2": {CustomNumFmt: new("YYYY")}, "C3": {CustomNumFmt: new(`MMM\ YYYY`)}, "A4": {Font: &excelize.Font{Strike: true}}, "C5": {NumFmt: 14}, "D5": {NumFmt: 14},

@@ -54,6 +54,9 @@ func (k confidentialCheck) closes(r ImportRow) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+	if r.Known == knownHidden { // its case was hidden already when the row was matched with it
+		matched, possible = r.Twins, []domain.CaseID{r.For}
+	}
 	for _, id := range slices.Concat(matched, possible) {
 		if id == "" {
 			continue

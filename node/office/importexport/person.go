@@ -285,7 +285,7 @@ func (r *rowReader) checkStay() {
 		r.noteAndMark("the person left before coming in")
 		l.Intake.At = l.Ended
 	}
-	l.Reason = cmp.Or(l.Reason, "lainnya")
+	l.Reason = cmp.Or(l.Reason, r.reasonInRemarks(), "lainnya")
 }
 
 // checkPerson checks the row as a whole. said is how many of its cells held something.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/office/importexport/sheet"
 )
 
 // What an ImportQuestion is about. The words are stored.
@@ -100,7 +101,7 @@ type ImportAnswer struct {
 }
 
 // ColumnLetter names a column as a spreadsheet does.
-func ColumnLetter(column int) string { return strings.TrimSuffix(CellName(column, 0), "0") }
+func ColumnLetter(column int) string { return strings.TrimSuffix(sheet.CellName(column, 0), "0") }
 
 func (u Upload) columnName(i int) string {
 	return strings.TrimSuffix(ColumnLetter(i)+" ("+cellAt(u.Headings, i)+")", " ()")

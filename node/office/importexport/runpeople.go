@@ -63,6 +63,8 @@ func (p peopleRun) recheck(r *ImportRow, read *rowReader, result rowmatch.Result
 	wasHeld, was := r.State == RowDouble, *r
 	r.follow(result)
 	switch {
+	case p.formerlyOrdinary[r.No] != "": // tellOthers passes on its news
+		r.followHidden(p.formerlyOrdinary[r.No])
 	case result.Verdict == rowmatch.Known:
 		r.Known, r.News = knownNotCompared, nil
 		isAsChecked := wasHeld && r.For == was.For && r.Same == was.Same

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/office/importexport"
+	spreadsheet "serasi/node/office/importexport/sheet"
 )
 
 // These helpers save a table as spreadsheets do. A table is written as lines of cells parted by |; #12 is a
@@ -58,7 +59,7 @@ func workbook(from1904 bool, sheets ...string) string {
 		list += fmt.Sprintf(`<sheet name=%q sheetId="9" state=%q r:id="r%d"/>`, name, state, i)
 		relations += fmt.Sprintf(`<Relationship Id="r%d" Target="s%d.xml"/>`, i, i)
 		rows := markup(table, "row", func(column, row int, text string) string {
-			at := importexport.CellName(column, row)
+			at := spreadsheet.CellName(column, row)
 			if n, ok := strings.CutPrefix(text, "#"); ok {
 				return fmt.Sprintf(`<c r=%q><v>%s</v></c>`, at, n)
 			}

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
@@ -378,6 +379,9 @@ func (x *Index) task(d care.Due) AssignedTask {
 	}
 	if d.Kind == care.DueStage && d.Step == int(domain.Access) {
 		e.Urgency = urgent(d.Urgency)
+	}
+	if caseload.AsksAboutOrdinaryDouble(d.What) {
+		e.Urgency = domain.Within3d
 	}
 	return AssignedTask{TaskItem: e, For: Assignees{May: domain.ReadCase}}
 }

@@ -50,6 +50,21 @@ var phrasesOfFacts = [][2]string{
 		"PM dipindahkan lewat kasus lain. Sampaikan alergi, peringatan, dan larangan kontak tanpa membuka kasus rahasia ini",
 		"This person was handed over in another case. Pass on allergies, warnings and bans on contact without revealing this case",
 	},
+	{
+		"Impor mungkin mendaftarkan orang ini dua kali. Bandingkan dengan kasus *, lalu putuskan apakah orangnya sama.",
+		"An import may have registered this person twice. Compare with case *, and decide whether it is the same person.",
+	},
+	{
+		"Impor mungkin mendaftarkan orang ini dua kali. Minta pemegang semua izin rahasia memeriksa kemungkinan ganda.",
+		"An import may have registered this person twice. Ask somebody with all grants to check the possible duplicates.",
+	},
+	{
+		"Impor mungkin mendaftarkan orang ini dua kali, dan kasus yang lain tidak dirahasiakan. " +
+			"Bandingkan hari ini, dan gabungkan bila orangnya sama: *",
+		"An import may have registered this person twice, and the other case is not confidential. " +
+			"Compare them today, and join them if it is the same person: *",
+	},
+	{"di luar balai", "outside the balai"},
 	{"Peringatan dari kasus lain diakhiri: *", "A warning from another case was ended: *"},
 	{"Rencana dikembalikan: *", "The plan was sent back: *"},
 	{"Asesmen dikembalikan: *", "The assessment was sent back: *"},

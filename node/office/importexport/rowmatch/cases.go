@@ -26,6 +26,7 @@ type Case struct {
 	Claims       []Identity // what the file says, the current claims first
 	Rows         []Identity // the rows that were imported for it
 	Imported     time.Time  // zero: no import opened it
+	FirstRow     Identity   // what the import that opened it said of the person
 }
 
 func (c *Case) some(holds func(Identity) bool) bool {

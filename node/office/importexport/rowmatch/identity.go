@@ -54,6 +54,24 @@ type Identity struct {
 	Facts Digest `json:"facts,omitempty"` // the day of intake and lastingClaims
 	Label Digest `json:"label,omitempty"` // what stands in place of a name, such as "Mr. X 3"
 	Cells Digest `json:"cells,omitempty"` // the whole row
+
+	// WhileOrdinary says of a stored row that its case was not confidential when it was imported. Release 1.1 did not set it.
+	WhileOrdinary bool `json:"whileOrdinary,omitempty"`
+}
+
+// Repeats reports whether id is the row earlier once more. Cells that identify nobody, such as a remark, may have changed.
+// A row with nothing but a name must be the same in every cell.
+func (id Identity) Repeats(earlier Identity) bool {
+	if id.Cells != "" && id.Cells == earlier.Cells {
+		return true
+	}
+	hasMoreThanName := id.HasIdentifier() || !id.isNameAlone()
+	return hasMoreThanName && id.Number == earlier.Number && id.DescribesSame(earlier)
+}
+
+// DescribesSame reports whether two rows say the same of a person, with no detail added or left out.
+func (id Identity) DescribesSame(other Identity) bool {
+	return id.NIK == other.NIK && id.Born == other.Born && id.hasSameFacts(other)
 }
 
 // lastingClaims are those that a register does not change from month to month.

@@ -26,7 +26,8 @@ func Explain(err error) error {
 	case NoTable:
 		return fileFault("holds no table; copy the table into a spreadsheet and save it as .xlsx")
 	case NotUTF8:
-		return fileFault(fmt.Sprintf("is not UTF-8 in row %d; in Excel, save it as CSV UTF-8 or .xlsx", r.Row))
+		return fileFault(fmt.Sprintf("has a special sign in cell %s that cannot be read; in Excel, save it as .xlsx, or as CSV UTF-8",
+			CellName(r.Column, r.Row)))
 	case Packed:
 		return fileFault("is a packed archive; unpack it and upload the table inside")
 	case TooLarge:

@@ -9,6 +9,7 @@ import (
 	"bytes"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -116,8 +117,9 @@ const (
 
 // A Refusal is the only error of this package. It never quotes the file.
 type Refusal struct {
-	Cause Cause
-	Row   int // where it was noticed, or 0
+	Cause  Cause
+	Row    int // where it was noticed, or 0
+	Column int // of NotUTF8, from 0
 }
 
 func (r *Refusal) Error() string { return fmt.Sprintf("sheet: %s (row %d)", r.Cause, r.Row) }
@@ -152,7 +154,8 @@ func Read(content []byte) (Book, error) {
 	case !whole && isBinary(content):
 		return Book{}, refusal(NoTable)
 	case !whole:
-		return Book{}, &Refusal{Cause: NotUTF8, Row: lastRowOf(text, isHTML)}
+		row, column := lastCellOf(text, isHTML)
+		return Book{}, &Refusal{Cause: NotUTF8, Row: row, Column: column}
 	case start == "":
 		return Book{}, refusal(Empty)
 	case isHTML:
@@ -166,9 +169,9 @@ func isBinary(content []byte) bool {
 	return bytes.ContainsAny(content[:min(len(content), 512)], "\x01\x02\x03\x04\x05\x06\x07\x08")
 }
 
-// lastRowOf returns the row, as a spreadsheet counts them, in which the start of a file ends.
-func lastRowOf(start string, isHTML bool) (row int) {
-	// The letter x makes the last row count. What follows it closes the tables, or a quoted cell, that are still open.
+// lastCellOf returns the cell in which the start of a file ends. Rows count from 1, and columns from 0.
+func lastCellOf(start string, isHTML bool) (row, column int) {
+	// The letter x makes the last cell count. What follows it closes the tables, or a quoted cell, that are still open.
 	var book Book
 	if isHTML {
 		book, _ = readHTML(start + "x" + strings.Repeat("</table>", strings.Count(strings.ToLower(start), "<table")))
@@ -177,10 +180,20 @@ func lastRowOf(start string, isHTML bool) (row int) {
 	}
 	for _, s := range book.Sheets {
 		if len(s.Rows) > 0 {
-			row = s.Rows[len(s.Rows)-1].No
+			last := s.Rows[len(s.Rows)-1]
+			row, column = last.No, len(last.Cells)-1
 		}
 	}
-	return max(row, 1)
+	return max(row, 1), max(column, 0)
+}
+
+// CellName names a cell as a spreadsheet does: B7. Columns count from 0.
+func CellName(column, row int) string {
+	name := ""
+	for n := column; n >= 0; n = n/26 - 1 {
+		name = string(rune('A'+n%26)) + name
+	}
+	return name + strconv.Itoa(row)
 }
 
 // A bookBuilder collects cells for all decoders and holds them to the limits.
@@ -280,7 +293,7 @@ func (b *bookBuilder) endRow(no, times int, hidden bool) {
 		b.sheet.Rows = append(rows, Row{no + i, append([]string(nil), b.cells...), kinds, hidden, b.struck})
 	}
 	if b.rowCut != "" && b.wantsRows() {
-		b.sheet.Cut = &Refusal{b.rowCut, no}
+		b.sheet.Cut = &Refusal{Cause: b.rowCut, Row: no}
 	}
 	b.cells, b.kinds, b.struck, b.rowCut = b.cells[:0], b.kinds[:0], nil, ""
 }

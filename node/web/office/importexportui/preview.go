@@ -108,6 +108,14 @@ func doubtedCells(r importexport.ImportRow) string {
 	return i18n.Dotted(cells...)
 }
 
+// twinLabel tells the links to several possible cases of one row apart. i counts from 0.
+func twinLabel(ctx context.Context, i, all int) string {
+	if all == 1 {
+		return i18n.T(ctx, "import.twin")
+	}
+	return i18n.T(ctx, "import.twin.nth", "n", i+1, "all", all)
+}
+
 // hasFindings reports whether a table of these rows needs the columns for doubts.
 func hasFindings(u importexport.Upload, rows []importexport.ImportRow) bool {
 	return slices.ContainsFunc(rows, func(r importexport.ImportRow) bool { return len(u.Findings(r, domain.English)) > 0 })

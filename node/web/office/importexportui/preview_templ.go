@@ -354,8 +354,8 @@ func rowCells(u importexport.Upload, r importexport.ImportRow, withFindings bool
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				for _, id := range twinsToLink(r) {
-					templ_7745c5c3_Err = ui.More("/kasus/"+string(id), i18n.T(ctx, "import.twin")).Render(ctx, templ_7745c5c3_Buffer)
+				for i, id := range twinsToLink(r) {
+					templ_7745c5c3_Err = ui.More("/kasus/"+string(id), twinLabel(ctx, i, len(r.Twins))).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
