@@ -30,8 +30,10 @@ type Arrival struct {
 	State           State                         `json:"state,omitempty" doc:"waiting (if left out); or without queueing: called, informed, served"`
 }
 
-func (svc *Service) checkArrival(a Arrival) error {
-	f := a.check()
+// checkArrival also gives a the age that follows from its birth date.
+func (svc *Service) checkArrival(a *Arrival) error {
+	f := a.takeAgeFromBirth(svc.now().In(svc.cfg.Zone))
+	f = append(f, a.check()...)
 	f.OneOf("urgency", string(a.Urgency), domain.StringsOf(domain.Within24h, domain.Within3d, domain.NotUrgent)...)
 	f.OneOf("state", string(a.State), domain.StringsOf(Waiting, Called, Informed, Served)...)
 	f.Codes("secrecy", domain.StringsOf(a.Confidentiality...), func(s string) bool {
@@ -52,7 +54,7 @@ func (svc *Service) checkArrival(a Arrival) error {
 // no number left.
 func (svc *Service) Arrive(ctx context.Context, by domain.Actor, a Arrival) (t Ticket, err error) {
 	a.Urgency, a.State = cmp.Or(a.Urgency, domain.NotUrgent), cmp.Or(a.State, Waiting)
-	if err := svc.checkArrival(a); err != nil {
+	if err := svc.checkArrival(&a); err != nil {
 		return t, err
 	}
 	var known domain.Card

@@ -174,7 +174,9 @@ func (v Visitor) claims(year int) (claims []domain.IdentityDetail) {
 	if v.Sex != "" {
 		claims = append(claims, domain.IdentityDetail{Kind: domain.DetailSex, Value: v.Sex})
 	}
-	if v.Age != nil {
+	if v.Born != "" {
+		claims = append(claims, domain.IdentityDetail{Kind: domain.DetailBorn, Value: v.Born})
+	} else if v.Age != nil {
 		years := fmt.Sprintf("%d..%d", year-*v.Age-1, year-*v.Age)
 		claims = append(claims, domain.IdentityDetail{Kind: domain.DetailBorn, Value: years, Standing: domain.Estimated})
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
@@ -27,6 +28,7 @@ type Visitor struct {
 	Name      string `json:"name,omitempty"`
 	Sex       string `json:"sex,omitempty" doc:"L or P"`
 	Age       *int   `json:"age,omitempty" doc:"In years, roughly"`
+	Born      string `json:"born,omitempty" doc:"If it is known: 1958-08-17, 1958-08 or 1958. The age then follows from it"`
 	Need      string `json:"need"`
 	BroughtBy string `json:"broughtBy,omitempty"`
 	Disabled  bool   `json:"disabled,omitempty" doc:"Has a disability, and so goes first"`
@@ -45,12 +47,39 @@ func (v Visitor) check() (f domain.Checker) {
 	return f
 }
 
+// takeAgeFromBirth sets the age if the visitor has named a birth date, and returns what is wrong with that date.
+func (v *Visitor) takeAgeFromBirth(now time.Time) (f domain.Checker) {
+	if v.Born == "" {
+		return nil
+	}
+	born, err := domain.ParseBorn(v.Born)
+	youngest, oldest := born.Age(now)
+	switch {
+	case err != nil, strings.Contains(v.Born, ".."):
+		f.Addf("born", "is not a day such as 2026-03-19")
+	case domain.DayOf(born.First) > domain.DayOf(now):
+		f.Addf("born", "is in the future")
+	case youngest > maxAge:
+		f.Addf("born", "is too long ago")
+	default:
+		v.Age = new(min(oldest, maxAge))
+	}
+	return f
+}
+
 // Years is the age as text, or "" if it is not known.
 func (v Visitor) Years() string {
 	if v.Age == nil {
 		return ""
 	}
 	return strconv.Itoa(*v.Age)
+}
+
+// BornDayFirst is Born as people write it: 17-08-1958.
+func (v Visitor) BornDayFirst() string {
+	parts := strings.Split(v.Born, "-")
+	slices.Reverse(parts)
+	return strings.Join(parts, "-")
 }
 
 // visitorRow is all that a ticket says about a person.
@@ -74,7 +103,10 @@ func (r visitorRow) noteText() string {
 	}
 	add("Nama", r.Name)
 	add("Jenis kelamin", r.Sex)
-	add("Umur, kira-kira", r.Years())
+	if r.Born == "" {
+		add("Umur, kira-kira", r.Years())
+	}
+	add("Lahir", r.BornDayFirst())
 	add("Kebutuhan", r.Need)
 	add("Diantar oleh", r.BroughtBy)
 	if r.Disabled {

@@ -158,12 +158,8 @@ func (v *pageRequest) admitVisitor() error {
 	toIntake := f.Value("lengkap")+f.Value("daftar") != ""
 	a := ui.Read[frontdesk.Arrival](f, "name", "sex", "broughtBy", "disabled", "alert", "desk", "urgency", "secrecy", "case", "state")
 	a.Need = parts.LongText(f, "need")
-	if f.Trim("age") != "" {
-		years, err := v.yearsOfAge(f)
-		if err != nil && toIntake { // else Arrive names it, with all other faults
-			return v.ShowFaults(f, err, v.showCounter)
-		}
-		a.Age = &years
+	if err := v.readVisitorAge(f, &a.Visitor); err != nil && toIntake { // else Arrive names it, with all other faults
+		return v.ShowFaults(f, err, v.showCounter)
 	}
 	if toIntake {
 		return v.intakeOfArrival(f, a)
@@ -179,7 +175,7 @@ func (v *pageRequest) admitVisitor() error {
 	asked := v.Now()
 	t, err := v.FrontDesk.Arrive(v.Ctx, v.By, a)
 	if err != nil {
-		return v.ShowFaults(f, err, v.showCounter)
+		return v.ShowFaults(f, web.FaultsAt(err, "age", "born"), v.showCounter)
 	}
 	told := ""
 	if t.HasCase {

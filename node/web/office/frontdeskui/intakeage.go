@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/office/frontdesk"
 	"serasi/node/web/ui"
 )
 
@@ -40,22 +41,29 @@ func (v *pageRequest) born(form *ui.Form) (value string, estimated bool, err err
 	return value, true, err
 }
 
-// yearsOfAge reads the field for an age as one number, which is all that a ticket holds. Of a range it is the middle.
-// After an error it is -1, which no ticket takes.
-func (v *pageRequest) yearsOfAge(form *ui.Form) (int, error) {
-	born, _, err := v.born(form)
+// readVisitorAge keeps a birth date as it is. An estimate becomes one number of years, and of a range that is the middle.
+// After an error the age is -1, which no ticket takes.
+func (v *pageRequest) readVisitorAge(form *ui.Form, visitor *frontdesk.Visitor) error {
+	born, isEstimate, err := v.born(form)
 	if err != nil {
-		return -1, err
+		visitor.Age = new(-1)
+		return err
+	}
+	if !isEstimate {
+		visitor.Born = born
+		return nil
 	}
 	today := v.Now().In(v.Zone)
 	if first, last, isRange := strings.Cut(born, ".."); isRange {
-		return today.Year() - (domain.BirthYear(first)+domain.BirthYear(last)+1)/2, nil
+		visitor.Age = new(today.Year() - (domain.BirthYear(first)+domain.BirthYear(last)+1)/2)
+		return nil
 	}
 	years := today.Year() - domain.BirthYear(born[:len("2006")])
 	if birthday := born[len("2006"):]; birthday > today.Format("-01-02") {
 		years--
 	}
-	return years, nil
+	visitor.Age = &years
+	return nil
 }
 
 // typedBirth reads 17-08-1990, 17 Agustus 1990, 8/1990, 1990 or 1990-08-17. In 17-08-90 the year is the latest that has begun.

@@ -1,6 +1,7 @@
 package frontdeskui
 
 import (
+	"cmp"
 	"net/url"
 	"regexp"
 	"slices"
@@ -75,7 +76,7 @@ func (v *pageRequest) intakeOfArrival(typed *ui.Form, a frontdesk.Arrival) error
 func (v *pageRequest) fillIntake(form *ui.Form, a frontdesk.Arrival, full bool) error {
 	ui.Fill(form, a, "name", "sex", "need", "alert", "urgency")
 	form.Set("urgency", string(domain.NotUrgent)) // as the counter takes a blank
-	form.Set("age", a.Years())
+	form.Set("age", cmp.Or(a.BornDayFirst(), a.Years()))
 	if a.BroughtBy != "" {
 		form.Set(broughtByField, a.BroughtBy)
 	}
