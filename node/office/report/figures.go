@@ -193,6 +193,10 @@ func GroupName(l domain.Language, by, group string) string {
 		}
 	case ByRegion:
 		return domain.Place(group)
+	case BySource:
+		if name, isKnown := englishSources[group]; isKnown && l.Base() == domain.English {
+			return name
+		}
 	}
 	return group
 }

@@ -121,6 +121,21 @@ var sources = []struct{ group, words string }{
 	{"datang sendiri", "sendiri"},
 }
 
+// englishSources are the English names of the groups that source returns.
+var englishSources = map[string]string{
+	domain.FromBalai:                  "referred by a balai",
+	"rujukan Dinsos":                  "referred by the Dinsos",
+	"rujukan SLRT/Puskesos":           "referred by SLRT or Puskesos",
+	"LKS":                             "LKS (welfare institution)",
+	"kepolisian/kejaksaan/pengadilan": "police, prosecutor or court",
+	"rumah sakit":                     "hospital",
+	"penjangkauan/TRC":                "outreach or quick response",
+	"aduan":                           "reported by the public",
+	"diantar keluarga":                "brought by the family",
+	"datang sendiri":                  "came by themselves",
+	"lainnya":                         "other",
+}
+
 func source(text string) string {
 	text = strings.ToLower(strings.TrimSpace(text))
 	if text == "" {

@@ -33,7 +33,7 @@ func TestListsAreWholeAndInWords(t *testing.T) {
 
 func TestTheFileSaysOfEachFigureWhatThePageSays(t *testing.T) {
 	w := newWorld(t)
-	w.serve(w.open("P", "1990-08-17", domain.Intake{}))
+	w.serve(w.open("P", "1990-08-17", domain.Intake{Source: "diantar keluarga"}))
 	typed := map[string]string{"functioning": "40", "aftercare.due": "2", "aftercare.done": "5"}
 	_, err := w.desk.Enter(t.Context(), head, 0, report.Entries{Month: "2026-01", Values: typed})
 	w.must(err)
@@ -42,6 +42,7 @@ func TestTheFileSaysOfEachFigureWhatThePageSays(t *testing.T) {
 	w.must(err)
 	for _, want := range []string{
 		"median time to answer,,hours,none", "Social functioning improved,40,%,entered by hand", ",1,people,", "Age,adults,", "Sex,female,",
+		"How people came,brought by the family,",
 	} {
 		if !strings.Contains(string(file.Content), want) {
 			t.Errorf("the file lacks %q:\n%s", want, file.Content)

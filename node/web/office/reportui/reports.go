@@ -116,7 +116,7 @@ func groupName(ctx context.Context, by, group string) string {
 		return i18n.T(ctx, "report.unknown")
 	case by == report.BySex:
 		return i18n.Code(ctx, "sex", group)
-	case by == report.ByAge, by == report.ByRagam, by == report.BySource:
+	case by == report.ByAge, by == report.ByRagam:
 		return i18n.Code(ctx, "report.group", group)
 	}
 	return report.GroupName(i18n.Lang(ctx), by, group)
