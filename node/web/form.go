@@ -92,7 +92,8 @@ func (v *PageRequest) MarkFaults(f *ui.Form, err error) bool {
 	f.FieldErrors = v.fieldErrors(err)
 	for i, fault := range domain.FieldErrors(err) {
 		hasThreeBoxes := f.Values.Has(fault.Field + ".y")
-		if hasThreeBoxes && strings.HasPrefix(fault.Words, "is not a date such as") { // its example does not fit them
+		hasExample := strings.HasPrefix(fault.Words, "is not a date such as") || strings.HasPrefix(fault.Words, "is not a day such as")
+		if hasThreeBoxes && hasExample { // its example does not fit them
 			f.FieldErrors[i].Words = v.T("typed.nodate")
 		}
 		if f.HasImplausibleYear(fault.Field) { // the use case saw only that it is no date

@@ -78,6 +78,7 @@ func (r request) chart(o occupant, first, last domain.Day) (*DoseChart, error) {
 	person, err := o.Person()
 	chart := &DoseChart{Resident: Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, Medicines: medicines}}
 	chart.Resident.OwnSheet = r.ownSheet(o)
+	chart.Resident.Person.Away = o.stay.Data.NowAway()
 	for _, round := range roundsOf(doses, doses.Slots(first, last, now)) {
 		for _, dose := range round.Doses {
 			if dose.State == care.DoseAway && round.At.After(now) { // the person may be back by then

@@ -29,7 +29,9 @@ func TestClosingWithARiskNeedsTheSupervisorAndAContact(t *testing.T) {
 	w.See(w.Post(at+"/selesai", "_versi", form.Seen(), "given", "Informasi", "destination", "Selo"), needed)
 	record := []string{"_versi", form.Seen(), "reason", "reunifikasi", "outcome", "sebagian", "destination", "Selo", "after", "Kunjungan"}
 	w.See(w.Post(at+"/terminasi", record...), "Ada yang perlu diperbaiki", needed)
-	record = append(record, "contact", "Pak Darmo 0812", "contactDay.d", "1", "contactDay.m", "1", "contactDay.y", "2040")
+	record = append(record, "contact", "Pak Darmo 0812", "contactDay.d", "1", "contactDay.m", "1")
+	w.See(w.Post(at+"/terminasi", append(record, "contactDay.y", "")...), "isi tanggal, bulan dan tahun")
+	record = append(record, "contactDay.y", "2040")
 	w.See(w.Post(at+"/terminasi", record...), "Penutupan kasus menunggu keputusan")
 
 	w.Become(unitSupervisor)

@@ -126,7 +126,7 @@ func (v *pageRequest) medicineLine(m medicineDay, r care.Record[care.Medicine]) 
 	if d.Until != "" {
 		period = v.T("medicine.until", "who", d.Prescriber, "from", v.Day(d.From), "until", v.Day(d.Until))
 	}
-	p := ui.LineProps{What: i18n.Sentences(v.orderWords(d.Prescription), period)}
+	p := ui.LineProps{What: i18n.Sentences(v.orderWords(d.Prescription), period, v.lateStartWords(d))}
 	if d.Confidentiality != "" {
 		p.Note = v.T("medicine.secret")
 	}

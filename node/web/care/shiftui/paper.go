@@ -122,7 +122,7 @@ func (v *pageRequest) paperDoses(r shift.Resident) string {
 	}
 	for _, line := range m.Status.Lines {
 		name := line.Orders[0].Name
-		texts = append(texts, i18n.Dotted(cmp.Or(v.asNeededWords(line), name), show.Last(line.Last, name)))
+		texts = append(texts, i18n.Dotted(cmp.Or(v.asNeededWords(line), name), show.Last(line.Last, name), v.awayFromAsNeeded(r, line)))
 	}
 	return lines(texts...)
 }
@@ -195,5 +195,5 @@ func (v *pageRequest) chartGrid(chart shift.DoseChart, first time.Time) (head ui
 		}
 	}
 	who := i18n.Dotted(r.Room, r.Bed, r.Person.Name, r.Person.Number)
-	return ui.GridHead{About: v.aboveDoses(r, who), Warnings: v.paperWarnings(r)}, columns, rows
+	return ui.GridHead{About: v.aboveDoses(r, who), Warnings: lines(v.absenceNow(r), v.paperWarnings(r))}, columns, rows
 }

@@ -75,7 +75,7 @@ func (c Chart) Author(d care.WrittenDose) string {
 
 // Entry says who wrote an entry, and when the dose was given if that is known.
 func (c Chart) Entry(d care.WrittenDose) string {
-	who := format.JoinNonEmpty(c.Author(d), d.Giver)
+	who := format.JoinNonEmpty(c.Author(d), i18n.Stored(c.V.Ctx, d.Giver))
 	if d.Outcome != care.DoseTaken || d.Estimated || d.GivenAt.IsZero() {
 		return c.V.T("dose.written", "who", who, "when", c.V.DayAndTime(d.At))
 	}
