@@ -907,6 +907,12 @@ func (c *Client) ConfirmRepairCheck(ctx context.Context, id string) error {
 	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/repair-check"}, nil)
 }
 
+// CompareReported calls POST /api/v1/cases/{id}/reported/{row}/compared.
+// Say that you have compared what a partner reported with the chart; row is an entry of reported that waits.
+func (c *Client) CompareReported(ctx context.Context, id string, row string) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/reported/" + segment(row) + "/compared"}, nil)
+}
+
 // AskRequest calls POST /api/v1/cases/{id}/requests.
 // Write down what a person asks of their data; 3x24 hours run from then.
 func (c *Client) AskRequest(ctx context.Context, id string, in NewSubjectRequest) (SubjectRequest, error) {

@@ -225,8 +225,9 @@ type AllergyInput struct {
 
 // AllergyMention is the schema AllergyMention of the OpenAPI document.
 type AllergyMention struct {
-	ID string `json:"id"`
-	To string `json:"to"`
+	ID     string `json:"id"`
+	To     string `json:"to"`
+	Source string `json:"source,omitempty"` // The partner that reported it. The entry of reported with this id has the details
 }
 
 // Alone is the schema Alone of the OpenAPI document.
@@ -3702,6 +3703,7 @@ type InboundReferral struct {
 	Recommends     bool               `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
 	Agrees         string             `json:"agrees,omitempty"`     // Who agreed, by the partner's word, that it hears back: person or guardian
 	AgreesHow      string             `json:"agreesHow,omitempty"`  // How, by the partner's word; as for other consents
+	Safety         SafetyReport       `json:"safety,omitzero"`      // Allergies, medicines and warnings, also those of later messages
 	Steps          []ChainStep        `json:"steps,omitempty"`
 	Messages       []PartnerMessage   `json:"messages,omitempty"`
 	Answer         *ReferralAnswer    `json:"answer,omitempty"`
@@ -4788,7 +4790,7 @@ type MedicineChart struct {
 	List              []RecordMedicine `json:"list,omitempty"`      // The newest order or the stop of each medicine. It may be only planned: see status
 	Brought           []string         `json:"brought,omitempty"`   // Lines from another balai: go on with each, or stop it
 	Open              []OpenDose       `json:"open,omitempty"`      // The times of openDoses, oldest first
-	Allergies         *RecordAllergies `json:"allergies,omitempty"` // With what warnings and forms name. Absent: not known
+	Allergies         *RecordAllergies `json:"allergies,omitempty"` // With what warnings, forms and partners name. Absent: not known
 	Keeps             bool             `json:"keeps,omitempty"`     // You may change the list and write doses now
 	InPart            bool             `json:"inPart,omitempty"`    // You would not see a medicine whose grant you lack; this does not say that there is one
 	Allergic          []string         `json:"allergic,omitempty"`  // Lines that an allergy names: stop each, or change it with despiteAllergy
@@ -4808,7 +4810,8 @@ type MedicineChart struct {
 	Copy              Copy             `json:"copy,omitzero"`               // Of a case that a transfer has brought: how current it is, and whom to phone
 	Journey           *Whereabouts     `json:"journey,omitempty"`           // If a transfer has taken the person away, or both balai count them as present
 	ListedAllergies   *Allergies       `json:"listedAllergies,omitempty"`   // The list alone, for those who keep it
-	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // Named by a warning or a form: add each with setAllergies, or strike it out
+	UnlistedAllergies []AllergyMention `json:"unlistedAllergies,omitempty"` // Add each with setAllergies, or strike it out
+	Reported          []ReportedEntry  `json:"reported,omitempty"`          // What partners have reported of allergies and medicines, oldest first
 }
 
 // MedicineConfirmation is the schema MedicineConfirmation of the OpenAPI document.
@@ -4834,6 +4837,7 @@ type MedicineLineStatus struct {
 	Next       *DoseSlot  `json:"next,omitempty"`       // The first unanswered dose whose window is not over. Absent while the person is away
 	AsNeeded   *DoseSlot  `json:"asNeeded,omitempty"`   // A dose at this moment, if the order has no times
 	CheckTimes bool       `json:"checkTimes,omitempty"` // The time zone was corrected: confirm or change the times. Doses are offered meanwhile
+	Warned     bool       `json:"warned,omitempty"`     // An allergy that only a partner has reported names it. Doses are offered meanwhile
 }
 
 // MedicinePreview is the schema MedicinePreview of the OpenAPI document.
@@ -5808,22 +5812,23 @@ type PairDecision struct {
 
 // PaperReferral is the schema PaperReferral of the OpenAPI document.
 type PaperReferral struct {
-	Address    string   `json:"address,omitempty"`
-	Agrees     string   `json:"agrees,omitempty"`    // Who agreed, by the partner's word, that it hears back: person or guardian
-	AgreesHow  string   `json:"agreesHow,omitempty"` // How, by the partner's word; as for other consents
-	Bidang     string   `json:"bidang,omitempty"`    // rehabilitasi, jaminan, pemberdayaan or kemiskinan
-	Born       string   `json:"born,omitempty"`      // 2015-08-17, 2015-08 or 2015
-	Day        string   `json:"day,omitempty"`       // When it came; without it: today
-	Name       string   `json:"name,omitempty"`
-	Need       string   `json:"need,omitempty"` // Required
-	Nik        string   `json:"nik,omitempty"`
-	Number     string   `json:"number,omitempty"` // The partner's own; needed to send it
-	Partner    string   `json:"partner"`
-	Phone      string   `json:"phone,omitempty"`
-	Recommends bool     `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
-	Secrecy    []string `json:"secrecy,omitempty"`
-	Sex        string   `json:"sex,omitempty"` // L or P
-	Urgency    string   `json:"urgency,omitempty"`
+	Address    string       `json:"address,omitempty"`
+	Agrees     string       `json:"agrees,omitempty"`    // Who agreed, by the partner's word, that it hears back: person or guardian
+	AgreesHow  string       `json:"agreesHow,omitempty"` // How, by the partner's word; as for other consents
+	Bidang     string       `json:"bidang,omitempty"`    // rehabilitasi, jaminan, pemberdayaan or kemiskinan
+	Born       string       `json:"born,omitempty"`      // 2015-08-17, 2015-08 or 2015
+	Day        string       `json:"day,omitempty"`       // When it came; without it: today
+	Name       string       `json:"name,omitempty"`
+	Need       string       `json:"need,omitempty"` // Required
+	Nik        string       `json:"nik,omitempty"`
+	Number     string       `json:"number,omitempty"` // The partner's own; needed to send it
+	Partner    string       `json:"partner"`
+	Phone      string       `json:"phone,omitempty"`
+	Recommends bool         `json:"recommends,omitempty"` // It is a letter of recommendation, as a Dinsos writes
+	Safety     SafetyReport `json:"safety,omitzero"`      // Allergies, medicines and warnings, also those of later messages
+	Secrecy    []string     `json:"secrecy,omitempty"`
+	Sex        string       `json:"sex,omitempty"` // L or P
+	Urgency    string       `json:"urgency,omitempty"`
 }
 
 // Participant is the schema Participant of the OpenAPI document.
@@ -5990,7 +5995,8 @@ type PersonMet struct {
 type PersonWarning struct {
 	ID        string `json:"id,omitempty"` // Of an inherited warning, to end it
 	Text      string `json:"text"`
-	Inherited bool   `json:"inherited,omitempty"` // It was written in another case of the person
+	Inherited bool   `json:"inherited,omitempty"` // It was written in another case of the person, or a partner reported it
+	Source    string `json:"source,omitempty"`    // The name of that partner
 }
 
 // PhoneInUse is the schema PhoneInUse of the OpenAPI document.
@@ -6980,6 +6986,13 @@ type ReportSignature struct {
 	Reason string    `json:"reason,omitempty"` // Why this correction was signed
 }
 
+// ReportedAllergy is the schema ReportedAllergy of the OpenAPI document.
+type ReportedAllergy struct {
+	Substance string `json:"substance,omitempty"` // Left out: not known
+	Detail    string `json:"detail,omitempty"`    // The reaction, and all else that is known
+	Refuted   bool   `json:"refuted,omitempty"`   // The person does not have it. This stops nothing, and removes nothing from the chart
+}
+
 // ReportedArrival is the schema ReportedArrival of the OpenAPI document.
 type ReportedArrival struct {
 	Handoff  string    `json:"handoff"`
@@ -6987,6 +7000,18 @@ type ReportedArrival struct {
 	At       time.Time `json:"at"`
 	Disputed time.Time `json:"disputed,omitzero"` // Since when that balai is being told that the person is still here
 	Lapsed   bool      `json:"lapsed,omitempty"`  // The transfer has lapsed or is cancelled, so no departure can be recorded any more
+}
+
+// ReportedEntry is the schema ReportedEntry of the OpenAPI document.
+type ReportedEntry struct {
+	ID       string            `json:"id"`
+	At       time.Time         `json:"at"`               // When it reached the case
+	Source   string            `json:"source,omitempty"` // The name of the partner
+	Allergy  *ReportedAllergy  `json:"allergy,omitempty"`
+	Medicine *ReportedMedicine `json:"medicine,omitempty"`
+	Warning  string            `json:"warning,omitempty"`  // Only one that is more confidential than its case. Others are in protection
+	Compared []string          `json:"compared,omitempty"` // The facts that the author has compared with the chart
+	Waits    bool              `json:"waits,omitempty"`    // Answer an allergy of unlistedAllergies with setAllergies, and all else with compareReported
 }
 
 // ReportedIncident is the schema ReportedIncident of the OpenAPI document.
@@ -7008,6 +7033,13 @@ type ReportedIncident struct {
 	Note       string           `json:"note,omitempty"`   // Its newest wording; missing: it is an entry of the register
 	Waits      bool             `json:"waits,omitempty"`  // Nobody has seen to it yet
 	Handling   *IncidentHandled `json:"handling,omitempty"`
+}
+
+// ReportedMedicine is the schema ReportedMedicine of the OpenAPI document.
+type ReportedMedicine struct {
+	Name    string `json:"name"`              // With its strength: Metformin 500 mg
+	Dosage  string `json:"dosage,omitempty"`  // How much, how often, what for and at most how much
+	Stopped bool   `json:"stopped,omitempty"` // It is not taken any more
 }
 
 // RequestEnding is the schema RequestEnding of the OpenAPI document.
@@ -7247,6 +7279,13 @@ type RowNews struct {
 type RunImportInput struct {
 	Doubles   bool `json:"doubles,omitempty"`   // Open those too who may be registered already
 	OnlyReady bool `json:"onlyReady,omitempty"` // Hold marked rows back, to correct them first
+}
+
+// SafetyReport is the schema SafetyReport of the OpenAPI document.
+type SafetyReport struct {
+	Allergies []ReportedAllergy  `json:"allergies,omitempty"` // Each stops a new matching order until a nurse has decided on it
+	Medicines []ReportedMedicine `json:"medicines,omitempty"` // A nurse compares them with the chart. They never become orders
+	Warnings  []string           `json:"warnings,omitempty"`  // What staff must know at once, such as a risk of suicide or choking
 }
 
 // Said is the schema Said of the OpenAPI document.

@@ -71,7 +71,7 @@ func NewChanges() *Changes {
 var chartTables = []table.Name{
 	table.Cases, table.Persons, table.Steps, table.Stays, table.Teams, table.Decisions, table.CaseHandoffs, table.Retractions,
 	table.Medicines, table.Rounds, table.DoseDigests, table.ReturnChecks, table.Allergies, table.Protections, table.Provisions,
-	table.FormSheets, table.FormAnswers, table.FormsThere, table.Deaths,
+	table.FormSheets, table.FormAnswers, table.FormsThere, table.Deaths, table.ReportedFacts,
 }
 
 // Wrote is a watcher of the store.

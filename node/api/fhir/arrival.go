@@ -33,6 +33,9 @@ type arrival struct {
 	said         map[string]bool
 	depth, spent int
 	shortened    bool
+
+	past    []string // see partnerintake.Message.Past
+	unfiled bool     // the register may not have taken its content
 }
 
 // readArrival makes one referral of a bundle. It refuses nothing that can be a note.
@@ -54,6 +57,7 @@ func readArrival(b *bundle, us balai, today domain.Day) (a *arrival, err error) 
 	if a.text.Urgency, err = a.urgency(); err != nil {
 		return nil, err
 	}
+	a.takeSafety()
 	for _, e := range a.requests {
 		a.noteRequest(e)
 	}

@@ -93,7 +93,6 @@ func TestWhatHasNoFieldIsANoteAndNoRefusal(t *testing.T) {
 			`{"resourceType":"Condition",`+toSari+`,"code":{"text":"Stroke"},"verificationStatus":{"coding":[{"code":"refuted"}]}}`),
 		"Isian: Berjalan: tidak":        withEntries(`{"resourceType":"QuestionnaireResponse","item":[{"linkId":"1","item":[{"linkId":"2","text":"Berjalan","answer":[{"valueBoolean":false}]}]}]}`),
 		"menandai rujukan ini terbatas": sample("referral", `"gender"`, `"meta":{"security":[{"system":"http://terminology.hl7.org/CodeSystem/v3-Confidentiality","code":"R"}]},"gender"`),
-		"Alergi: Kacang":                withEntries(`{"resourceType":"Bundle","type":"document","entry":[{"resource":{"resourceType":"AllergyIntolerance","code":{"text":"Kacang"}}}]}`),
 		"Tidak disimpan: keterangan tentang orang lain": strings.Replace(withEntries(`{"resourceType":"CarePlan","id":"k","title":"Kehamilan","subject":{"reference":"Patient/ibu"}}`),
 			`"priority"`, `"basedOn":[{"reference":"CarePlan/k"}],"priority"`, 1),
 		"Diminta: Kursi roda":                       withEntries(`{"resourceType":"ServiceRequest","status":"active","code":{"text":"Kursi roda"},` + toSari + `}`),

@@ -26,6 +26,8 @@ type entry struct {
 	fate      fate
 	ofAnother bool    // its subject is not the person of the referral
 	name      *string // in words, once something has pointed to it
+	said      string  // what staff read of it, if it is noted
+	isWhole   bool    // its note has every field
 }
 
 // fate is what became of an entry.
@@ -34,6 +36,7 @@ type fate int
 const (
 	passedOver fate = iota
 	noted           // its words are in the referral
+	reported        // it is an allergy, a medicine or a warning of the referral, with all its fields
 	attached        // it is a document of the referral
 	served          // it can be read here, under the id of the referral
 	foreign         // it is meant for another organisation, or about another person

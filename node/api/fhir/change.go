@@ -36,6 +36,7 @@ func (a *arrival) messageTo(h heard) (partnerintake.Message, error) {
 		return m, domain.Conflict.Because("the priority of a referral can only be raised; say the rest in a note")
 	}
 	m.To, m.Later = h.ID, a.news(h)
+	m.Later.Safety = a.text.Safety
 	return m, nil
 }
 

@@ -53,7 +53,7 @@ func TestTheFrontDeskFindsNoClinicalWord(t *testing.T) {
 			if strings.Contains(strings.ToLower(seen), strings.ToLower(marker)) || strings.Contains(seen, "M24.5") || err == nil {
 				t.Errorf("the front desk reads %s; of the document: %v", seen, err)
 			}
-			if strings.Count(whole.Need, marker) < len(others) {
+			if strings.Count(fmt.Sprint(whole.Need, whole.Safety), marker) < len(others) {
 				t.Errorf("the worker reads only %s", whole.Need)
 			}
 		})

@@ -36,8 +36,8 @@ func isRefusal(t *testing.T, err error) bool {
 
 // Whatever the API does not refuse, the register takes, and all that is sent back of it is well formed.
 func FuzzBundle(f *testing.F) {
-	for _, name := range []string{"testdata/referral.json", "testdata/approval.json"} {
-		body, err := os.ReadFile(name)
+	for _, name := range []string{"referral", "approval", "allergy", "reaction", "dosages", "past"} {
+		body, err := os.ReadFile("testdata/" + name + ".json")
 		if err != nil {
 			f.Fatal(err)
 		}

@@ -36,6 +36,7 @@ func (srv *server) receive(c *apigateway.Call, b *bundle) (receipt, error) {
 	if effect != partnerintake.Unchanged {
 		c.Took()
 	}
+	a.unfiled = m.Cancel || m.OnlyIfNew && effect == partnerintake.Unchanged
 	out := receipt{a, srv.heard(r, srv.us()), http.StatusOK}
 	joined := effect == partnerintake.Updated && m.To == "" && !m.Cancel // to its sender, such a request is a new resource
 	if effect == partnerintake.Created || joined && (r.Number != a.text.Number || len(m.BasedOn) > 0) {
@@ -165,7 +166,7 @@ func (a *arrival) common() partnerintake.Message {
 // message is an arrival that names no referral by its id.
 func (a *arrival) message() (partnerintake.Message, error) {
 	m, t := a.common(), a.text
-	m.BasedOn, m.System, m.NotFirst = a.basedOn(), a.number.System, a.whyNotFirst()
+	m.BasedOn, m.System, m.NotFirst, m.Past = a.basedOn(), a.number.System, a.whyNotFirst(), a.past
 
 	m.First = &partnerintake.Delivery{ReferralText: t, Labels: a.labels}
 	m.First.Need, m.First.Documents = a.fold(a.lines)
@@ -173,7 +174,7 @@ func (a *arrival) message() (partnerintake.Message, error) {
 
 	lines := slices.Concat([]string{"Pesan lanjutan dengan nomor " + t.Number + "."}, a.lines)
 	lines = append(lines, labelled("Orangnya: ", joined(", ", t.Name, t.Born, t.NIK, t.Address, t.Phone)), a.cancelReason())
-	m.Later = partnerintake.Addition{Number: t.Number, Labels: a.laterLabels()}
+	m.Later = partnerintake.Addition{Number: t.Number, Labels: a.laterLabels(), Safety: t.Safety}
 	m.Later.Text, m.Later.Documents = a.fold(lines)
 
 	prefix, token := identifierPrefix(a.numberKind), a.number.token()

@@ -33,7 +33,6 @@ type summary struct {
 }
 
 var summaries = map[string]summary{
-	"AllergyIntolerance":    {"Alergi", []string{"code", "criticality", "clinicalStatus", "verificationStatus", "note"}},
 	"CarePlan":              {"Rencana lain", []string{"title", "description", "status", "note"}},
 	"ClinicalImpression":    {"Kesan klinis", []string{"description", "summary", "status", "note"}},
 	"Communication":         {"Pesan", []string{"payload", "status", "note"}},
@@ -43,8 +42,6 @@ var summaries = map[string]summary{
 	"DiagnosticReport":      {"Hasil pemeriksaan", []string{"code", "conclusion", "conclusionCode", "effective", "status"}},
 	"Encounter":             {"Kunjungan", []string{"class", "type", "reasonCode", "period", "status"}},
 	"Goal":                  {"Tujuan", []string{"description", "lifecycleStatus", "note"}},
-	"MedicationRequest":     {"Obat", []string{"medication", "dosageInstruction", "status", "note"}},
-	"MedicationStatement":   {"Obat", []string{"medication", "dosage", "status", "note"}},
 	"Observation":           {"Pemeriksaan", []string{"code", "value", "component", "interpretation", "effective", "status", "note"}},
 	"Patient":               {"Orang lain dalam kiriman", []string{"name", "birthDate"}},
 	"Procedure":             {"Tindakan", []string{"code", "performed", "status", "note"}},
@@ -105,8 +102,11 @@ func (a *arrival) noteContext() {
 			continue
 		}
 		if words := a.wordsOf(e, e.element, s.fields...); words != "" {
+			if e.kind == "RelatedPerson" && (a.isPast(e.element) || e.get("active").value == false) {
+				s.label = pastContact
+			}
 			a.note(s.label, words)
-			e.fate = noted
+			e.fate, e.said = noted, words
 		}
 	}
 }
@@ -115,8 +115,9 @@ func (a *arrival) noteContext() {
 func (a *arrival) noteDiagnoses(e *entry) {
 	for _, input := range e.list("input") {
 		if input.get("type").hasCode("primary-diagnosis", "secondary-diagnosis") {
-			a.note("Diagnosis", a.words(e, input.choice("value")))
-			e.fate = noted
+			words := a.words(e, input.choice("value"))
+			a.note("Diagnosis", words)
+			e.fate, e.said = noted, joined(", ", e.said, words)
 		}
 	}
 }
@@ -154,7 +155,7 @@ func (a *arrival) words(in *entry, e element) (said string) {
 	defer func() { a.depth, a.spent = a.depth-1, a.spent+len(said)+1 }()
 	switch v := e.value.(type) {
 	case bool:
-		return map[bool]string{true: "ya", false: "tidak"}[v]
+		return yesOrNo(v)
 	case []any:
 		var parts []string
 		for _, item := range v {
@@ -162,7 +163,11 @@ func (a *arrival) words(in *entry, e element) (said string) {
 		}
 		return joined("; ", parts...)
 	case map[string]any:
-		return a.wordsOfObject(in, e)
+		words := a.wordsOfObject(in, e)
+		if words != "" && a.isPast(e) {
+			words += " (lama)"
+		}
+		return words
 	}
 	return e.text()
 }
@@ -218,13 +223,13 @@ func (a *arrival) wordsOfReference(in *entry, ref element) string {
 	if to == nil {
 		return ref.text("display")
 	}
-	if _, own := summaries[to.kind]; own || to.fate == served {
+	if _, own := summaries[to.kind]; own || to.fate == served || to.fate == reported {
 		return ""
 	}
 	if to.name == nil {
 		to.name = new(string) // references may run in a circle
 		if *to.name = a.wordsOf(to, to.element, namesOf[to.kind]...); *to.name != "" {
-			to.fate = noted
+			to.fate, to.said = noted, *to.name
 		}
 	}
 	return cmp.Or(*to.name, ref.text("display"))

@@ -67,6 +67,7 @@ func warning(err error) *outcome {
 var fateTexts = map[fate]string{
 	passedOver: "passed over: a referral has no use for it",
 	noted:      "kept as a note of the referral",
+	reported:   "kept as an allergy, a medicine or a warning of the referral",
 	attached:   "kept as a document of the referral",
 	foreign:    "passed over: it belongs to another organisation or person",
 }
@@ -79,5 +80,22 @@ func (a *arrival) outcomeOf(e *entry) *outcome {
 	if e.fate == served {
 		return nil
 	}
-	return newOutcome(issue{Severity: "information", Code: "informational", Details: concept{Text: fateTexts[e.fate]}})
+	return newOutcome(issue{Severity: "information", Code: "informational", Details: concept{Text: a.fateText(e)}})
+}
+
+// fateText says "kept" only of what staff can read in full.
+func (a *arrival) fateText(e *entry) string {
+	if e.fate == passedOver || e.fate == foreign {
+		return fateTexts[e.fate]
+	}
+	if a.unfiled {
+		return "passed over: a cancellation, or a conditional create of a referral that is there, need not reach staff in full"
+	}
+	if a.shortened && e.fate != attached {
+		return "perhaps cut: the notes were too long or too deep"
+	}
+	if unread := a.unreadFields(e); len(unread) > 0 && e.fate != attached {
+		return "only a part is in the referral; staff cannot read all of: " + strings.Join(unread, ", ")
+	}
+	return fateTexts[e.fate]
 }

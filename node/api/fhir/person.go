@@ -123,10 +123,52 @@ var numberNames = map[string]string{nikSystem: "NIK", ihsSystem: "Nomor IHS", "h
 
 const recordLabel = "Di sistem pengirim"
 
+// pastContact labels a phone, or somebody to call, that no longer holds.
+const pastContact = "Kontak lama"
+
+// isPast reports whether a name, an identifier, an address or a contact no longer holds. FHIR says so by its use or by
+// its period. One that ends today counts as past, because staff will go on using what the referral says.
+func (a *arrival) isPast(e element) bool {
+	return e.text("use") == "old" || e.text("use") == "maiden" ||
+		a.endedBeforeToday(e) || a.today != "" && strings.HasPrefix(e.text("period", "end"), string(a.today))
+}
+
+// endedBeforeToday also reads an end that has only a year or a month.
+func (a *arrival) endedBeforeToday(e element) bool {
+	end := e.text("period", "end")
+	shared := min(len(end), len(a.today))
+	return end[:shared] < string(a.today)[:shared]
+}
+
+// notePast keeps a past value as a note, and tells the register not to go on showing it.
+func (a *arrival) notePast(label, value string) {
+	a.note(label, value)
+	a.past = append(a.past, value)
+}
+
+// pastIdentifiers returns those that the Patient gives only as past. A reference may still name the person by one.
+func (a *arrival) pastIdentifiers(p person) (past []identifier) {
+	if p.patient == nil {
+		return nil
+	}
+	var present []identifier
+	for _, id := range p.patient.list("identifier") {
+		if a.isPast(id) {
+			past = append(past, identifierIn(id))
+		} else {
+			present = append(present, identifierIn(id))
+		}
+	}
+	return slices.DeleteFunc(past, func(id identifier) bool { return slices.Contains(present, id) })
+}
+
 // takePerson fills the fields of the person. What the register would refuse goes into the notes.
 func (a *arrival) takePerson(p person) {
+	past := a.pastIdentifiers(p)
 	for _, id := range p.identifiers() {
 		switch nik, err := domain.ParseNIK(id.Value); {
+		case slices.Contains(past, id):
+			a.notePast(cmp.Or(numberNames[id.System], "Nomor")+" lama", id.Value)
 		case id.System == nikSystem && err == nil && (a.text.NIK == "" || a.text.NIK == string(nik)):
 			a.text.NIK = string(nik)
 		case strings.HasPrefix(id.System, "http://sys-ids.kemkes.go.id/mr/"):
@@ -150,25 +192,38 @@ func (a *arrival) takePerson(p person) {
 func (a *arrival) takePatient(e *entry) {
 	e.fate = served
 	for _, name := range preferred(e.list("name"), "official", "usual", "", "nickname") {
-		if use := name.text("use"); use == "anonymous" || use == "temp" {
+		switch use := name.text("use"); {
+		case a.isPast(name):
+			a.notePast("Nama lama", nameIn(name))
+		case use == "anonymous" || use == "temp":
 			a.note("Sebutan sementara", nameIn(name))
-		} else {
+		default:
 			a.claim(&a.text.Name, domain.DetailName, "Nama lain", nameIn(name))
 		}
 	}
 	a.claim(&a.text.Born, domain.DetailBorn, "Tanggal lahir", e.text("birthDate"))
 	a.text.Sex = sexes[e.text("gender")]
 	for _, address := range preferred(e.list("address"), "home", "") {
-		if address.text("use") == "old" {
-			a.note("Alamat lama", addressIn(address))
+		if a.isPast(address) {
+			a.notePast("Alamat lama", addressIn(address))
 		} else {
 			a.claim(&a.text.Address, domain.DetailAddress, "Alamat lain", addressIn(address))
 		}
 	}
+	a.takeContacts(e)
+	for _, spoken := range e.list("communication") {
+		a.note("Bahasa", a.words(e, spoken.get("language")))
+	}
+	if died := e.choice("deceased"); died.exists() && died.value != false {
+		a.note("Tercatat meninggal", a.words(e, died))
+	}
+}
+
+func (a *arrival) takeContacts(e *entry) {
 	for _, way := range preferred(e.list("telecom"), "mobile", "home", "") {
 		switch system := way.text("system"); {
-		case way.text("use") == "old":
-			a.note("Kontak lama", way.text("value"))
+		case a.isPast(way):
+			a.notePast(pastContact, way.text("value"))
 		case system == "phone" || system == "sms":
 			a.claim(&a.text.Phone, domain.DetailPhone, "Kontak", way.text("value"))
 		default:
@@ -176,13 +231,11 @@ func (a *arrival) takePatient(e *entry) {
 		}
 	}
 	for _, contact := range e.list("contact") {
-		a.note("Dapat dihubungi", a.wordsOf(e, contact, "name", "relationship", "telecom", "address", "organization"))
-	}
-	for _, spoken := range e.list("communication") {
-		a.note("Bahasa", a.words(e, spoken.get("language")))
-	}
-	if died := e.choice("deceased"); died.exists() && died.value != false {
-		a.note("Tercatat meninggal", a.words(e, died))
+		label := "Dapat dihubungi"
+		if a.isPast(contact) {
+			label = pastContact
+		}
+		a.note(label, a.wordsOf(e, contact, "name", "relationship", "telecom", "address", "organization"))
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"serasi/node/api/apigateway"
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/care"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/partnerapp"
 	"serasi/node/referrals/partnerintake"
@@ -57,6 +58,8 @@ type NewReferral struct {
 	By              string                        `json:"by,omitempty" doc:"Name of who refers"`
 	Note            string                        `json:"note,omitempty" maxLength:"2000" doc:"What has no field"`
 	Documents       []NewDocument                 `json:"documents,omitempty" maxItems:"10" doc:"A referral holds 10, of 10 MiB together"`
+
+	Safety care.SafetyReport `json:"safety,omitzero" doc:"Allergies, medicines and warnings"`
 }
 
 // A NewDocument comes with a referral.
@@ -66,7 +69,7 @@ type NewDocument struct {
 	Content []byte `json:"content" doc:"In base64: PDF, DOCX, a picture, a recording or plain text"`
 }
 
-// A ReferralAddition needs a text, documents, an urgency or a group.
+// A ReferralAddition needs a text, documents, an urgency, a group or a report on safety.
 type ReferralAddition struct {
 	Number    string        `json:"number,omitempty" maxLength:"60" doc:"Your own. Without it, the same words and documents count once"`
 	Text      string        `json:"text,omitempty" maxLength:"2000"`
@@ -75,6 +78,8 @@ type ReferralAddition struct {
 
 	Urgency         string                        `json:"urgency,omitempty" enum:"normal,3d,24h" doc:"Raises that of the referral, and never lowers it"`
 	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Groups to add to the referral and its case"`
+
+	Safety care.SafetyReport `json:"safety,omitzero" doc:"Further allergies, medicines and warnings. It removes none"`
 }
 
 // A ReferralLine is what is known of each referral.
@@ -145,7 +150,7 @@ func (in NewReferral) delivery() partnerintake.Delivery {
 	text := partnerintake.ReferralText{
 		Number: in.Number, Name: in.Name, Born: in.Born, Sex: in.Sex, NIK: in.NIK, Address: in.Address, Phone: in.Phone, Need: in.Need,
 		Bidang: referral.Bidang(in.Bidang), Urgency: domain.Urgency(in.Urgency), Confidentiality: in.Confidentiality,
-		Recommends: in.Recommends, Agrees: in.Agrees, AgreesHow: in.AgreesHow,
+		Recommends: in.Recommends, Agrees: in.Agrees, AgreesHow: in.AgreesHow, Safety: in.Safety,
 	}
 	return partnerintake.Delivery{ReferralText: text, By: in.By, Note: in.Note, Documents: documentsOf(in.Documents)}
 }
@@ -203,7 +208,7 @@ func (a api) getReferral(c *apigateway.Call) (apigateway.Response, error) {
 }
 
 func (a api) addToReferral(c *apigateway.Call, in ReferralAddition) (apigateway.Response, error) {
-	more := partnerintake.Addition{Number: in.Number, By: in.By, Text: in.Text, Documents: documentsOf(in.Documents)}
+	more := partnerintake.Addition{Number: in.Number, By: in.By, Text: in.Text, Documents: documentsOf(in.Documents), Safety: in.Safety}
 	m := partnerintake.Message{To: referralID(c), Urgency: domain.Urgency(in.Urgency), Groups: in.Confidentiality, Later: more}
 	r, effect, err := a.Desk.Receive(c.Context(), c.Caller.Agent, m)
 	return handedIn(c, effect != partnerintake.Unchanged, tell(c, r)), err

@@ -19,6 +19,7 @@ func everyOwnPartCall(w *world, do doer, c domain.Case) {
 	do(w, "budi", "POST", line+"/stop", `{"why":"sembuh"}`, 200, ifMatch(`"2"`))
 	do(w, "budi", "PUT", at+"/allergies", `{"to":"udang"}`, 200, ifMatch(`"0"`))
 	do(w, "budi", "GET", at+"/medicines", "", 200)
+	do(w, "budi", "POST", at+"/reported/"+made.ID+"/compared", "", 404)
 	do(w, "budi", "GET", at+"/day-doubts?day=2020-01-04", "", 200)
 	do(w, "budi", "POST", at+"/earlier-aid", `{"item":"kursi roda"}`, 200)
 	do(w, "budi", "GET", base+"/earlier-imports", "", 403)

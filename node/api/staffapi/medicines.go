@@ -22,6 +22,11 @@ func (a careCalls) medicineRoutes() {
 		withBody(func(c call, b allergyInput) (care.Record[care.Allergies], error) {
 			return service.SetAllergies(c, c.by, c.caseID(), c.version, b.To, b.StrikeOut)
 		}))
+	r.post("/cases/{id}/reported/{row}/compared", "compareReported", access.Assist).does(
+		"Say that you have compared what a partner reported with the chart; row is an entry of reported that waits",
+		noInput(func(c call) (noContent, error) {
+			return done(service.CompareReported(c, c.by, c.caseID(), c.row()))
+		}))
 }
 
 // TravelSheetCalls serves the sheet that goes with a transferred person.

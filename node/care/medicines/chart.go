@@ -29,7 +29,7 @@ type MedicineChart struct {
 	List      []care.Record[care.Medicine] `json:"list,omitempty" doc:"The newest order or the stop of each medicine. It may be only planned: see status"`
 	Brought   []care.ID                    `json:"brought,omitempty" doc:"Lines from another balai: go on with each, or stop it"`
 	Open      []care.OpenDose              `json:"open,omitempty" doc:"The times of openDoses, oldest first"`
-	Allergies *care.Record[care.Allergies] `json:"allergies,omitempty" doc:"With what warnings and forms name. Absent: not known"`
+	Allergies *care.Record[care.Allergies] `json:"allergies,omitempty" doc:"With what warnings, forms and partners name. Absent: not known"`
 	Keeps     bool                         `json:"keeps,omitempty" doc:"You may change the list and write doses now"`
 	InPart    bool                         `json:"inPart,omitempty" doc:"You would not see a medicine whose grant you lack; this does not say that there is one"`
 	Allergic  []care.ID                    `json:"allergic,omitempty" doc:"Lines that an allergy names: stop each, or change it with despiteAllergy"`
@@ -55,7 +55,9 @@ type MedicineChart struct {
 	Journey *journey.Whereabouts `json:"journey,omitempty" doc:"If a transfer has taken the person away, or both balai count them as present"`
 
 	Listed   *care.Allergies           `json:"listedAllergies,omitempty" doc:"The list alone, for those who keep it"`
-	Unlisted []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"Named by a warning or a form: add each with setAllergies, or strike it out"`
+	Unlisted []caseload.AllergyMention `json:"unlistedAllergies,omitempty" doc:"Add each with setAllergies, or strike it out"`
+
+	Reported []ReportedEntry `json:"reported,omitempty" doc:"What partners have reported of allergies and medicines, oldest first"`
 
 	Named []forms.NamedMedicine `json:"-"` // by an assessment, and not on the list; REST reads the assessment
 	Cases []domain.CaseID       `json:"-"` // see File.CaseIDs
@@ -138,6 +140,7 @@ func (s Service) chart(r *domain.GuardedTx, by domain.Actor, c domain.Case, read
 	chart.addLines(loader.Now)
 	chart.addOpenDoses(loader.Now)
 	chart.addAllergies(file, may)
+	chart.Reported = File{chart.Whole, file.Person}.Reported(loader.Now, may.Closed)
 	if chart.Status.Sheet != "" {
 		chart.CameFrom = c.From
 	}

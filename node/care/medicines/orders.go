@@ -140,6 +140,9 @@ func (d *draft) see(in MedicineConfirmation, begins bool) (isAllergic bool, _ er
 		if in.DespiteAllergy {
 			m.Seen = append(m.Seen, blocks.Allergies...)
 		}
+		if m.Confirms { // an unconfirmed allergy only warns of a running order
+			blocks.Allergies = slices.DeleteFunc(blocks.Allergies, d.Person.Allergies.IsUnconfirmed)
+		}
 		for _, allergy := range blocks.Allergies {
 			isAllergic = isAllergic || !slices.Contains(m.Seen, allergy)
 			m.DespiteAllergy = !isAllergic

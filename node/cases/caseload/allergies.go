@@ -26,12 +26,14 @@ type PersonAllergies struct {
 
 	inherited []care.ID // those of Current that are of other cases
 	periods   []medchart.Allergy
+	reported  []ReportedRecord // of all known cases
 }
 
-// An AllergyMention is an allergy that a warning or a form names.
+// An AllergyMention is an allergy that a warning or a form names, or that a partner has reported.
 type AllergyMention struct {
-	ID care.ID `json:"id"`
-	To string  `json:"to"`
+	ID     care.ID `json:"id"`
+	To     string  `json:"to"`
+	Source string  `json:"source,omitempty" doc:"The partner that reported it. The entry of reported with this id has the details"`
 
 	Confidentiality domain.ConfidentialityGroup `json:"-"` // of its section, if that is more confidential than the case
 	since           time.Time
@@ -67,6 +69,10 @@ func (p personFile) allergies() (a PersonAllergies, _ error) {
 		return a, err
 	}
 	a.addMentions(mentions, all)
+	if a.reported, err = p.reported(); err != nil {
+		return a, err
+	}
+	a.addReported(all)
 	a.Copy, err = copyOf(p.Rows, p.own())
 	a.Incomplete = a.Copy.MayLackEntries()
 	return a, err
@@ -101,13 +107,16 @@ func (a *PersonAllergies) addMentions(mentions []AllergyMention, lists []allergy
 	namesOne := a.List.Data.To != "" ||
 		slices.ContainsFunc(mentions, func(m AllergyMention) bool { return m.To != forms.UnnamedAllergy && m.Confidentiality == "" })
 	for _, m := range mentions {
-		isStruckOut := slices.ContainsFunc(lists, func(r allergyRecord) bool { return slices.Contains(r.Data.Replaces, m.ID) })
-		if isStruckOut || a.List.Data.Covers(m.To) || m.To == forms.UnnamedAllergy && namesOne {
+		if isStruckOut(m.ID, lists) || a.List.Data.Covers(m.To) || m.To == forms.UnnamedAllergy && namesOne {
 			continue
 		}
 		a.Unlisted = append(a.Unlisted, m)
 		a.periods = append(a.periods, medchart.Allergy{ID: m.ID, To: m.To, Period: medchart.Period{From: m.since}})
 	}
+}
+
+func isStruckOut(mention care.ID, lists []allergyRecord) bool {
+	return slices.ContainsFunc(lists, func(r allergyRecord) bool { return slices.Contains(r.Data.Replaces, mention) })
 }
 
 func (p personFile) allergyMentions() (mentions []AllergyMention, _ error) {
@@ -122,7 +131,9 @@ func (p personFile) allergyMentions() (mentions []AllergyMention, _ error) {
 		return nil, err
 	}
 	for _, w := range warnings {
-		add(p.own().Handle+w.Text, forms.AllergiesIn(w.Text), AllergyMention{})
+		if w.Source == "" { // an allergy in a partner's warning was stored as a reported one
+			add(p.own().Handle+w.Text, forms.AllergiesIn(w.Text), AllergyMention{})
+		}
 	}
 	mayPrefill := func(group domain.ConfidentialityGroup) bool { return copyrules.MayPrefill(p.own(), group) }
 	for _, c := range p.Known() {
@@ -164,7 +175,7 @@ func eachLatestAnswer(
 	return nil
 }
 
-// Shown returns the list with what the warnings and forms add, and without what would give away a closed group.
+// Shown returns the list with what warnings, forms and partners add, and without what would give away a closed group.
 // It is nil if nobody has asked, and wherever "no allergies" might be untrue.
 func (a PersonAllergies) Shown(closed func(domain.ConfidentialityGroup) bool) *allergyRecord {
 	list := a.List

@@ -227,6 +227,12 @@ func recordVisibility(r care.Record[care.Checked]) visibility {
 		if data.Private() {
 			v.needs(data.Group())
 		}
+	case care.ReportedFact:
+		for _, group := range domain.ConfidentialityGroups {
+			if data.Tells(func(g domain.ConfidentialityGroup) bool { return g == group }) {
+				v.needs(group)
+			}
+		}
 	case care.Allergies:
 		for _, group := range domain.ConfidentialityGroups {
 			shown := care.AllergiesWithout([]care.Record[care.Allergies]{{Data: data}},

@@ -29,6 +29,9 @@ func (a Addenda) WithProtection(tx domain.Tx, b Bundle) (Addenda, error) {
 			return a, err
 		}
 	}
+	if err := with.addReportedAllergies(p); err != nil {
+		return a, err
+	}
 	if len(p.Known()) > 1 {
 		err = with.addInherited(p)
 	}

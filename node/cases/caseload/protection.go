@@ -30,7 +30,8 @@ type Protection struct {
 type PersonWarning struct {
 	ID        string `json:"id,omitempty" doc:"Of an inherited warning, to end it"`
 	Text      string `json:"text"`
-	Inherited bool   `json:"inherited,omitempty" doc:"It was written in another case of the person"`
+	Inherited bool   `json:"inherited,omitempty" doc:"It was written in another case of the person, or a partner reported it"`
+	Source    string `json:"source,omitempty" doc:"The name of that partner"`
 
 	keys []string // one for each case that has it
 }
@@ -134,24 +135,28 @@ func (p personFile) entries() (all []care.Record[care.ProtectionEntry], ended []
 // warnings lists each warning once, beginning with that of the case itself.
 func (p personFile) warnings() (list []PersonWarning, _ error) {
 	entries, ended, err := p.entries()
+	if err != nil {
+		return nil, err
+	}
+	entries, err = p.withoutAllergyWarnings(entries)
 	if own := p.own().Alert; own != "" {
 		list = append(list, PersonWarning{Text: own})
 	}
-	inherit := func(key, text string) {
+	inherit := func(key, text, source string) {
 		i := slices.IndexFunc(list, func(w PersonWarning) bool { return w.includes(text) })
 		switch {
 		case text == "" || slices.Contains(ended, key):
 		case i >= 0:
 			list[i].keys = append(list[i].keys, key)
 		default:
-			list = append(list, PersonWarning{ID: key, Text: text, Inherited: true, keys: []string{key}})
+			list = append(list, PersonWarning{ID: key, Text: text, Inherited: true, Source: source, keys: []string{key}})
 		}
 	}
 	for _, c := range slices.Backward(p.Known()[1:]) {
-		inherit(signID("warning", c.Handle, c.Alert), c.Alert)
+		inherit(signID("warning", c.Handle, c.Alert), c.Alert, "")
 	}
 	for _, r := range entries {
-		inherit(string(r.ID), r.Data.Warning)
+		inherit(string(r.ID), r.Data.Warning, r.Data.Source)
 	}
 	return list, err
 }
@@ -189,6 +194,9 @@ func (cs *Cases) EndWarning(ctx context.Context, by domain.Actor, id domain.Case
 		}
 		if err := f.endProtections(w.keys, why); err != nil {
 			return err
+		}
+		if w.Source != "" {
+			return f.writeHistory("Peringatan dari mitra diakhiri: " + why)
 		}
 		return f.writeHistory("Peringatan dari kasus lain diakhiri: " + why)
 	})

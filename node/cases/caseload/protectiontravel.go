@@ -25,6 +25,9 @@ func (b Bundle) WithProtection(tx domain.Tx) (Bundle, []danger.Sign, error) {
 	if err := errors.Join(err1, err2); err != nil {
 		return b, nil, err
 	}
+	if err := b.addReportedAllergies(p); err != nil {
+		return Bundle{}, nil, err
+	}
 	signs := dangers.Travelling()
 	b, err := b.WithSigns(signs)
 	if err == nil && len(p.Known()) > 1 {
@@ -47,6 +50,9 @@ func (b Bundle) WithProtectionAsSent(tx domain.Tx) (Bundle, error) {
 	p, err := personFileAsSent(tx, b.Case)
 	if err != nil {
 		return b, err
+	}
+	if err := b.addReportedAllergies(p); err != nil {
+		return Bundle{}, err
 	}
 	err = b.addAllergies(p)
 	if errors.Is(err, domain.Conflict) { // nobody here can shorten the list now, and the file must not stay lost
@@ -115,7 +121,7 @@ func (b *Bundle) addWarnings(p personFile) error {
 		line := strings.TrimPrefix(b.Case.Alert+warningSeparator+w.Text, warningSeparator)
 		switch {
 		case !w.Inherited:
-		case utf8.RuneCountInString(line) <= domain.MaxValue:
+		case w.Source == "" && utf8.RuneCountInString(line) <= domain.MaxValue: // the alert would lose the source
 			b.Case.Alert = line
 		default:
 			if err := b.addWarningEntry(w); err != nil {
@@ -129,7 +135,7 @@ func (b *Bundle) addWarnings(p personFile) error {
 func (b *Bundle) addWarningEntry(w PersonWarning) error {
 	return addRecord(b, table.Protections, care.Record[care.ProtectionEntry]{
 		ID: care.ID(w.ID), Case: b.Case.ID, Balai: b.Balai, Written: b.Case.Changed, Version: 1,
-		Data: care.ProtectionEntry{Warning: w.Text},
+		Data: care.ProtectionEntry{Warning: w.Text, Source: w.Source},
 	})
 }
 

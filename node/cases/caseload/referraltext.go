@@ -109,5 +109,6 @@ func letterField(lines ...string) string {
 // HasPrefilledHealth reports whether a text has the wording in which HealthText gives allergies and medicines.
 func HasPrefilledHealth(text string) bool {
 	openings := []string{"PM tidak memiliki alergi yang", "PM alergi terhadap ", "PM sedang menggunakan ", "Asesmen menyebut obat "}
+	openings = append(openings, reportedOpening)
 	return slices.ContainsFunc(openings, func(opening string) bool { return strings.Contains(text, opening) })
 }

@@ -68,6 +68,8 @@ func (r *removal) phrasesOf(h heldRow) []string {
 		return textsAt(h.Row, "data.name")
 	case table.Allergies:
 		return textsAt(h.Row, "data.to")
+	case table.ReportedFacts:
+		return textsAt(h.Row, "data.allergy.substance", "data.medicine.name")
 	case table.FormAnswers:
 		return r.typedAnswers(h)
 	}

@@ -233,7 +233,7 @@ func (cs *Cases) answerRetracted(tx domain.Tx, fact feature.Retracted) error {
 }
 
 // lentTables have the rows that also travel in the files of the person's other cases.
-var lentTables = []table.Name{table.Persons, table.Dangers, table.Allergies}
+var lentTables = []table.Name{table.Persons, table.Dangers, table.Allergies, table.ReportedFacts}
 
 // askAboutMergedAllergies is for a list that was merged from several cases. The node cannot tell which of its items came
 // from the retracted one, and must not remove a true allergy.

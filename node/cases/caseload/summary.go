@@ -28,6 +28,7 @@ type Summary struct {
 	Named     []forms.NamedMedicine // by an assessment, and not on the list yet
 	Withheld  int                   // medicines that the reader may see, but that are more confidential than the case
 
+	reported       care.SafetyReport    // what partners have reported, as far as it still waits for a nurse or stands
 	commonContacts []forms.NamedContact // from a section that every reader of the case sees
 }
 
@@ -82,6 +83,9 @@ func (s *Summary) addHealth(tx domain.Tx, filled forms.FilledForms, now time.Tim
 		return err
 	}
 	s.Allergies = allergies.Shown(closed)
+	if err := s.addReported(p, allergies, closed); err != nil {
+		return err
+	}
 	for _, line := range list {
 		switch orders := line.Orders(now); {
 		case len(orders) == 0 || line.Tells(closed):

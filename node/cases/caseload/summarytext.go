@@ -23,7 +23,8 @@ func (s Summary) HealthText() string {
 // safetySentences are the part of HealthText that every referral to another balai has, whatever its writer adds.
 func (s Summary) safetySentences() []string {
 	chart := s.ChartText()
-	return slices.DeleteFunc([]string{chart.Allergies, chart.Medicines}, isEmpty)
+	allergies, medicines, warnings := s.reportedTexts()
+	return slices.DeleteFunc([]string{chart.Allergies, warnings, chart.Medicines, medicines, allergies}, isEmpty)
 }
 
 func isEmpty(text string) bool { return text == "" }

@@ -25,6 +25,7 @@ const (
 // careTables may hold a dose, an allergy or a danger. An answer in a form can be any of the last two.
 var careTables = []table.Name{
 	table.Rounds, table.Medicines, table.Allergies, table.Dangers, table.Protections, table.CareIncidents, table.FormAnswers,
+	table.ReportedFacts,
 }
 
 // describe returns the saves in a row that differs, or nothing if the row is older than the parting.

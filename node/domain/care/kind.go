@@ -68,6 +68,7 @@ var kinds = []kind{
 		func(c *Care) *[]Record[HouseholdMember] { return &c.Members }),
 	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat", Complete: true, Vital: true}),
 	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi", Complete: true, Vital: true}),
+	inMore[ReportedFact](Kind{Table: table.ReportedFacts, Title: "Alergi dan obat menurut mitra", Complete: true, Vital: true}),
 	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat", Complete: true, Vital: true}),
 	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian", Complete: true, Vital: true}),
 	inMore[ProtectionEntry](Kind{Table: table.Protections, Title: "Peringatan dari kasus lain", Complete: true, Vital: true}),

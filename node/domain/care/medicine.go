@@ -124,6 +124,8 @@ func (c Care) WithoutMedicines(closed func(domain.ConfidentialityGroup) bool) Ca
 			shown, kept := domain.First(allergies, func(a Record[Allergies]) bool { return a.ID == r.ID })
 			r.Data = shown.Data
 			return kept
+		case ReportedFact:
+			return !data.Tells(closed)
 		case Round:
 			data.Doses = slices.DeleteFunc(data.Doses, func(d Dose) bool { return hidden[d.Medicine] })
 			r.Data = data

@@ -7,9 +7,11 @@ import (
 	"serasi/node/domain"
 )
 
-// A ProtectionEntry is about a warning or a ban on contact from another case of the person. Entries are only added.
+// A ProtectionEntry is about a warning or a ban on contact from another case of the person, or about a warning of a
+// partner. Entries are only added.
 type ProtectionEntry struct {
-	Warning string `json:"warning,omitempty"` // it came with a handoff, and did not fit into Case.Alert
+	Warning string `json:"warning,omitempty"` // a partner's, or one that came with a handoff and did not fit into Case.Alert
+	Source  string `json:"source,omitempty"`  // the name of that partner
 
 	Ends []string `json:"ends,omitempty"` // the keys of warnings or bans that hold no longer
 	Why  string   `json:"why,omitempty"`
@@ -19,6 +21,7 @@ type ProtectionEntry struct {
 func (e ProtectionEntry) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Text("warning", e.Warning, domain.MaxValue)
+	f.Text("source", e.Source, domain.MaxValue)
 	f.Text("why", e.Why, domain.MaxValue)
 	for _, key := range e.Ends {
 		f.NeedID("ends", key)
@@ -28,6 +31,9 @@ func (e ProtectionEntry) Check() []domain.FieldError {
 
 // InWords says e in Indonesian.
 func (e ProtectionEntry) InWords() string {
+	if e.Source != "" {
+		return "Harus segera diketahui, menurut " + e.Source + ": " + e.Warning
+	}
 	if e.Warning != "" {
 		return "Harus segera diketahui: " + e.Warning
 	}

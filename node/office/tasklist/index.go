@@ -212,6 +212,7 @@ var caseTables = map[table.Name]bool{
 	table.Persons:       true,
 	table.Programmes:    true,
 	table.Protections:   true,
+	table.ReportedFacts: true,
 	table.Services:      true,
 	table.TracingWishes: true,
 }

@@ -23,7 +23,8 @@ type rounds struct {
 	chart           *medchart.Chart
 	forCarers       *medchart.Chart // without the medicines that need a grant
 	unlistedAllergy bool
-	hasLeft         bool // for another balai, which checks the medicines now
+	reportedSince   time.Time // of the oldest report of a partner that waits for a nurse; zero if none does
+	hasLeft         bool      // for another balai, which checks the medicines now
 
 	about  TaskItem
 	lead   domain.UserID
@@ -39,12 +40,25 @@ type rounds struct {
 	expectsGiver bool // see Staff.expectsGiver
 }
 
+// hasChart reports whether a case has medicines, or reports of partners that a nurse may have to look at.
+func (r *reader) hasChart(c domain.Case) (bool, error) {
+	lastStep, err := r.tx.Last(table.Medicines, string(c.ID))
+	if err != nil {
+		return false, err
+	}
+	if lastStep != "" || !c.InCare() {
+		return lastStep != "", nil
+	}
+	return caseload.HasReports(r.tx, c)
+}
+
 // readRounds returns nil if the person is not in the care of this balai.
 func (r *reader) readRounds(c domain.Case, since time.Time) (*rounds, error) {
 	if c.Died != "" || !c.InCare() {
 		return nil, nil
 	}
-	file, err := medicines.Loader{Tx: r.tx, Here: r.cfg.Balai, Now: r.cfg.Clock().In(r.cfg.Zone)}.Load(c)
+	now := r.cfg.Clock().In(r.cfg.Zone)
+	file, err := medicines.Loader{Tx: r.tx, Here: r.cfg.Balai, Now: now}.Load(c)
 	if err != nil {
 		return nil, err
 	}
@@ -52,6 +66,7 @@ func (r *reader) readRounds(c domain.Case, since time.Time) (*rounds, error) {
 	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool {
 		return m.Confidentiality == ""
 	})
+	out.reportedSince = file.ReportWaitsSince(now)
 	transfer, err := journey.TransferOf(r.tx, c)
 	if err != nil {
 		return nil, err
@@ -128,23 +143,34 @@ func ofDoses(w AssignedTask, page string, open medchart.Reminder) []AssignedTask
 	return []AssignedTask{w}
 }
 
-func (r *rounds) ofHolds(w AssignedTask, page string, now time.Time) []AssignedTask {
-	lines := r.chart.Lines()
-	w.Path = page + "/obat"
-	switch {
-	case r.hasLeft:
-		return nil
-	case slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.IsBrought(now) }):
-		w.Kind, w.Due = ToCheckMedicines, w.Since.Add(within)
-		if r.chart.SheetState(now) == medchart.SheetAwaited {
-			w.Form = w.Path + "/kembali"
-		}
-	case r.unlistedAllergy || slices.ContainsFunc(lines, func(l *medchart.Line) bool { return len(l.Holds(now)) > 0 }):
-		w.Kind, w.Since = MedicinesHeld, r.lastChange()
-	default:
+func (r *rounds) ofHolds(w AssignedTask, page string, now time.Time) (list []AssignedTask) {
+	if r.hasLeft {
 		return nil
 	}
-	return []AssignedTask{w}
+	lines := r.chart.Lines()
+	w.Path = page + "/obat"
+	isBrought := slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.IsBrought(now) })
+	if isBrought {
+		check := w
+		check.Kind, check.Due = ToCheckMedicines, w.Since.Add(within)
+		if r.chart.SheetState(now) == medchart.SheetAwaited {
+			check.Form = w.Path + "/kembali"
+		}
+		list = append(list, check)
+	}
+	isHeld := r.unlistedAllergy || slices.ContainsFunc(lines, func(l *medchart.Line) bool { return len(l.Holds(now)) > 0 })
+	switch {
+	case !r.reportedSince.IsZero():
+		w.Kind, w.Since, w.Due = MedicinesHeld, r.reportedSince, r.reportedSince.Add(within)
+		if slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.HasUnconfirmedAllergy(now) }) {
+			w.Urgency = domain.Within24h // the next dose is still offered
+		}
+	case isHeld && !isBrought:
+		w.Kind, w.Since = MedicinesHeld, r.lastChange()
+	default:
+		return list
+	}
+	return append(list, w)
 }
 
 // ofTimes is one task for all medicines of a person whose times nobody has checked since the time zone was corrected.

@@ -21,7 +21,7 @@ const (
 	ToGiveDose       = "dose"             // At is the newest open dose, and Since the oldest
 	ToCheckMedicines = "medicines"        // the person came with medicines: go on with them, or stop them
 	ToCheckDoseTimes = "dose times"       // the time zone was corrected: confirm or change the times of each medicine
-	MedicinesHeld    = "medicines held"   // a medicine waits for a confirmation, or an allergy is not on the list
+	MedicinesHeld    = "medicines held"   // a medicine or a report of a partner waits, or an allergy is not on the list
 )
 
 // A caseTeam is who helps with a case.
@@ -67,12 +67,12 @@ func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []Assign
 
 // addTeamWork adds what waits for the colleagues of an open case. since is when it came to this balai.
 func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
-	lastStep, err := r.tx.Last(table.Medicines, string(c.ID))
+	hasChart, err := r.hasChart(c)
 	if err != nil {
 		return err
 	}
 	requests, err := stored.Rows[forms.Request](r.tx, table.SectionRequests, c.ID)
-	if err != nil || len(requests) == 0 && lastStep == "" {
+	if err != nil || len(requests) == 0 && !hasChart {
 		return err
 	}
 	team := caseTeam{c: c, staff: r.staff}
@@ -80,7 +80,7 @@ func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
 		return err
 	}
 	t.followsStaff = true
-	if lastStep != "" {
+	if hasChart {
 		if t.rounds, err = r.readRounds(c, since); err != nil {
 			return err
 		}

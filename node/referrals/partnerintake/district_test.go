@@ -69,7 +69,7 @@ func TestTheChainOfAPartner(t *testing.T) {
 	question := partnerintake.NewPartnerMessage{Text: "ada keluarga?", Due: "2030-01-01"}
 	must(w.Write(ctx, worker, id, question))
 	w.waitsFor("inbound answer")
-	w.is(nil, desk.Write(ctx, volunteer, id, "ada"))
+	w.is(nil, desk.Write(ctx, volunteer, id, "ada", care.SafetyReport{}))
 	w.waitsFor("inbound answer", supervisor)
 	question.Seen = 1
 	must(w.Write(ctx, worker, id, question))
@@ -170,7 +170,7 @@ func TestSilenceLooksTheSameWhateverItsCause(t *testing.T) {
 			s.then(w, r.Case)
 		}
 		seen := fmt.Sprint(must(desk.Get(ctx, a, id)), must(desk.Day(ctx, a, partnerintake.Query{})),
-			desk.Write(ctx, a, id, "halo"), desk.Visit(ctx, a, id, care.Visit{}), desk.Withdraw(ctx, w.manager, id),
+			desk.Write(ctx, a, id, "halo", care.SafetyReport{}), desk.Visit(ctx, a, id, care.Visit{}), desk.Withdraw(ctx, w.manager, id),
 			must(desk.Get(ctx, a, id)), must(desk.Day(ctx, a, partnerintake.Query{})), desk.Withdraw(ctx, w.manager, id))
 		if first == "" {
 			first = seen
@@ -212,9 +212,9 @@ func TestAPartnersWordsOfDangerAreReadThatDay(t *testing.T) {
 	w := newWorld(t)
 	id := w.send(partnerintake.ReferralText{})
 	must(w.Decide(ctx, worker, id, acceptAndTell))
-	w.is(nil, w.Desk().Write(ctx, w.manager, id, "Tidak ada riwayat bunuh diri"))
+	w.is(nil, w.Desk().Write(ctx, w.manager, id, "Tidak ada riwayat bunuh diri", care.SafetyReport{}))
 	w.waitsFor("inbound reading", worker)
-	w.is(nil, w.Desk().Write(ctx, w.manager, id, "Semalam ia bilang ingin mati"))
+	w.is(nil, w.Desk().Write(ctx, w.manager, id, "Semalam ia bilang ingin mati", care.SafetyReport{}))
 	w.waitsFor("inbound reading", worker, supervisor, head)
 }
 

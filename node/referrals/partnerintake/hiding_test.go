@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
@@ -102,7 +103,7 @@ func TestNothingTellsWhereAPersonWent(t *testing.T) {
 func TestAMessageThatStaffDidNotSeeStaysUnread(t *testing.T) {
 	w := newWorld(t)
 	id := w.send(partnerintake.ReferralText{})
-	w.is(nil, w.Desk().Write(ctx, w.manager, id, "ia jatuh lagi"))
+	w.is(nil, w.Desk().Write(ctx, w.manager, id, "ia jatuh lagi", care.SafetyReport{}))
 	must(w.Write(ctx, worker, id, partnerintake.NewPartnerMessage{Text: "sebentar"}))
 	r := must(w.Decide(ctx, worker, id, partnerintake.ReferralDecision{Text: "penuh", Agrees: "person"}))
 	w.is(domain.Conflict, errorOf(w.Settle(ctx, worker, id, partnerintake.ReferralReading{})))

@@ -323,18 +323,25 @@ func (k *Card) withdraw(now time.Time) {
 	k.markUnread(now)
 }
 
-// Write sends a message to the balai.
-func (s *PartnerService) Write(ctx context.Context, a Agent, id ID, text string) error {
+// Write sends a message to the balai. It needs a text or a report.
+func (s *PartnerService) Write(ctx context.Context, a Agent, id ID, text string, report care.SafetyReport) error {
+	if err := domain.JoinFieldErrors(report.Check()...); err != nil {
+		return err
+	}
 	return s.change(ctx, a, id, ofMessage, func(tx domain.Tx, rec *record) error {
 		if !rec.shown(true).TakesMessages() {
 			return errNoMessages
 		}
-		return s.hearMessage(tx, rec, PartnerMessage{By: a.Name, Text: text}, escalation{})
+		reported := rec.file.Safety.NewIn(report)
+		if text == "" && reported.IsEmpty() && !report.IsEmpty() { // the balai has all of it already
+			return nil
+		}
+		return s.hearMessage(tx, rec, PartnerMessage{By: a.Name, Text: text}, escalation{}, reported)
 	})
 }
 
-// hearMessage files a message of the partner. The case is hidden before the words reach it.
-func (s *PartnerService) hearMessage(tx domain.Tx, rec *record, m PartnerMessage, raised escalation) error {
+// hearMessage files a message of the partner, with what it newly reports. The case is hidden before the words reach it.
+func (s *PartnerService) hearMessage(tx domain.Tx, rec *record, m PartnerMessage, raised escalation, reported care.SafetyReport) error {
 	tx = domain.UnguardedTx(tx)
 	rec.markUnread(s.now())
 	rec.doubt(s.now(), m.Text)
@@ -342,6 +349,12 @@ func (s *PartnerService) hearMessage(tx domain.Tx, rec *record, m PartnerMessage
 		if err := s.cfg.Cases.Escalate(tx, rec.Case, raised.urgency, raised.groups); err != nil {
 			return err
 		}
+	}
+	if err := s.hearSafety(tx, rec, reported, m.Text); err != nil {
+		return err
+	}
+	if !reported.IsEmpty() {
+		m.Text = cmp.Or(m.Text, moreOnSafety)
 	}
 	return s.addMessage(tx, rec, "", m)
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/referrals/partner"
@@ -145,6 +146,8 @@ type Addition struct {
 	Text      string
 	Documents []NewDocument
 	Labels    Labels // join those of the referral, and replace none
+
+	Safety care.SafetyReport `json:",omitzero"` // left out if empty, so that a message keeps the print of earlier releases
 }
 
 func (in Addition) isEmpty() bool { return in.Text == "" && len(in.Documents) == 0 }

@@ -17,13 +17,14 @@ type Message struct {
 	Subject Subject                       // whom it is about; empty: the person of the referral that it names
 	Urgency domain.Urgency                // empty: it does not say
 	Groups  []domain.ConfidentialityGroup // how confidential it is
+	Past    []string                      // names, NIK, phones and addresses that the person no longer has
 
 	// What it asks.
 	First     *Delivery // its content as a new referral; nil: it cannot be one
 	NotFirst  error     // why it must not become one, although it has a number
 	Later     Addition  // its content as part of a referral that is there
 	Cancel    bool
-	OnlyIfNew bool // a conditional create: it changes no referral, except to raise urgency or confidentiality
+	OnlyIfNew bool // a conditional create: it changes no referral, except to raise urgency or confidentiality or to report on safety
 
 	// Which referral it belongs to. The first of these that finds one counts.
 	To         ID                // this one or none
@@ -106,7 +107,8 @@ func (m Message) check(today domain.Day) error {
 	f := checkDocuments(m.Later.Documents, nil)
 	f.Text("number", m.Later.Number, MaxNumber)
 	f.Text("by", m.Later.By, domain.MaxValue)
-	saysMore := len(m.Later.Documents)+len(m.Groups) > 0 || m.Urgency != "" || m.Cancel
+	f = append(f, m.Later.Safety.Check()...)
+	saysMore := len(m.Later.Documents)+len(m.Groups)+m.Later.Safety.Longest() > 0 || m.Urgency != "" || m.Cancel
 	f.Prose("text", m.Later.Text, MaxText, !saysMore)
 	return domain.JoinFieldErrors(append(f, checkUrgencyAndConfidentiality(cmp.Or(m.Urgency, domain.NotUrgent), m.Groups)...)...)
 }
@@ -212,7 +214,8 @@ func (s *PartnerService) decide(rec *record, m Message) (files bool, _ error) {
 	if len(m.Subject) > 0 || m.First != nil && !slices.Contains(m.BasedOn, rec.ID) {
 		person = s.match(rec, m.Subject)
 	}
-	raises := m.escalationOf(known.ReferralText).any()
+	reports := !known.Safety.NewIn(m.Later.Safety).IsEmpty()
+	raises := reports || m.escalationOf(known.ReferralText).any()
 	hasNews := raises || !m.Later.isEmpty()
 	// A bare note invites a reply, which a partner that hears nothing would never get.
 	takes := known.TakesMessages() || s.isOpen(rec) && (raises || len(m.Subject) > 0)

@@ -73,6 +73,8 @@ type ReferralText struct {
 	Recommends      bool                          `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
 	Agrees          string                        `json:"agrees,omitempty" doc:"Who agreed, by the partner's word, that it hears back: person or guardian"`
 	AgreesHow       string                        `json:"agreesHow,omitempty" doc:"How, by the partner's word; as for other consents"`
+
+	Safety care.SafetyReport `json:"safety,omitzero" doc:"Allergies, medicines and warnings, also those of later messages"`
 }
 
 // ConsentGivers are who can agree that a partner hears back. A relative cannot: the person may be hiding from them.
@@ -100,6 +102,7 @@ func (t ReferralText) check(today domain.Day) (f domain.Checker) {
 		}
 	}
 	f.Prose("need", t.Need, MaxText, true)
+	f = append(f, t.Safety.Check()...)
 	t.Bidang.Check(&f)
 	ReferralConsent{t.Agrees, t.AgreesHow}.check(&f)
 	return append(f, checkUrgencyAndConfidentiality(t.urgency(), t.Confidentiality)...)

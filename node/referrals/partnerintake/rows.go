@@ -97,7 +97,8 @@ func (c *core) completeFrom(tx domain.Tx, k Card, known senders) (rec *record, e
 }
 
 func (c *core) save(tx domain.Tx, rec *record) error {
-	if max(len(rec.file.Steps), len(rec.file.Messages), len(rec.file.Visits)) > maxEntries {
+	entries := max(len(rec.file.Steps), len(rec.file.Messages), len(rec.file.Visits))
+	if entries > maxEntries || rec.file.Safety.Longest() > care.MaxReported {
 		return domain.Conflict.Because("this referral holds as many entries as it can; use the phone")
 	}
 	// Just after a start an accepted referral looks unanswered, and a withdrawal would end its news for good.
@@ -132,6 +133,8 @@ func (c *core) send(tx domain.Tx, rec *record, at time.Time) error {
 	}
 	rec.State, rec.Sent, rec.Due, rec.ByAge = Sent, at, at.Add(term), rec.Discreet
 	rec.doubt(c.now(), rec.file.Need)
+	rec.file.Safety = rec.file.Safety.Normalized()
+	rec.heedWarnings(c.now(), rec.file.Safety)
 	if err := domain.JoinFieldErrors(f...); err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
@@ -119,7 +120,7 @@ func (svc *StaffService) listLine(tx *domain.GuardedTx, by domain.Actor, k Card,
 	}
 	one, err := svc.shownTo(tx, by, rec)
 	one.NIK, one.Address, one.Phone, one.Messages, one.Visits, one.Steps, one.Documents = "", "", "", nil, nil, nil, nil
-	one.Subject = nil
+	one.Subject, one.Safety = nil, care.SafetyReport{}
 	return one, err
 }
 
@@ -297,6 +298,9 @@ func (svc *StaffService) takeIn(tx *domain.GuardedTx, by domain.Actor, rec *reco
 		if err := svc.noteMessage(tx, rec, by.User, m); err != nil {
 			return err
 		}
+	}
+	if err := svc.cfg.Cases.AddReport(tx, c.ID, rec.sender.Name, rec.file.wholeReport()); err != nil {
+		return err
 	}
 	rec.Introduced, err = svc.cfg.Cases.Introduce(tx, by.User, c.ID, svc.referrer(rec))
 	return err

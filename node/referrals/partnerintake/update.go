@@ -123,11 +123,13 @@ func (s *PartnerService) fileMessage(tx domain.Tx, a Agent, rec *record, m Messa
 	}
 	rec.file.Documents = append(s.withoutResent(rec, isResent), docs...)
 	if m.First != nil && rec.State == Sent {
+		rec.file.dropPast(m.Past)
 		rec.file.fillPerson(m.First.ReferralText)
 	}
 	raised := m.escalationOf(rec.file.ReferralText)
+	reported := rec.file.Safety.NewIn(m.Later.Safety)
 	switch {
-	case text != "":
+	case text != "", !reported.IsEmpty():
 	case len(docs) > 0:
 		text = "Dokumen menyusul."
 	case raised.any():
@@ -136,7 +138,7 @@ func (s *PartnerService) fileMessage(tx domain.Tx, a Agent, rec *record, m Messa
 		return nil
 	}
 	s.escalate(rec, m, raised)
-	return s.hearMessage(tx, rec, PartnerMessage{By: cmp.Or(m.Later.By, a.Name), Text: text}, raised)
+	return s.hearMessage(tx, rec, PartnerMessage{By: cmp.Or(m.Later.By, a.Name), Text: text}, raised, reported)
 }
 
 // hasText reports whether a message restates what staff can read already: a retry under a new number does, and so
@@ -157,6 +159,15 @@ func (rec *record) hasText(m Message) bool {
 
 func (t ReferralText) hasPerson(other ReferralText) bool {
 	return slices.EqualFunc(t.claims(), other.claims(), func(a, b domain.IdentityDetail) bool { return a.Value == b.Value })
+}
+
+// dropPast empties what the sender has since called past, such as the name of somebody who was not yet identified.
+func (t *ReferralText) dropPast(past []string) {
+	for _, field := range []*string{&t.Name, &t.NIK, &t.Address, &t.Phone} {
+		if slices.Contains(past, *field) {
+			*field = ""
+		}
+	}
 }
 
 // fillPerson takes what the first message did not say of the person.

@@ -65,6 +65,7 @@ var phrasesOfFacts = [][2]string{
 			"Compare them today, and join them if it is the same person: *",
 	},
 	{"di luar balai", "outside the balai"},
+	{"Peringatan dari mitra diakhiri: *", "A warning from a partner was ended: *"},
 	{"Peringatan dari kasus lain diakhiri: *", "A warning from another case was ended: *"},
 	{"Rencana dikembalikan: *", "The plan was sent back: *"},
 	{"Asesmen dikembalikan: *", "The assessment was sent back: *"},

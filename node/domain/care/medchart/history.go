@@ -88,6 +88,10 @@ type Allergy struct {
 	ID care.ID
 	To string
 	Period
+
+	// Unconfirmed is set if only a partner has reported it. It then holds no medicine that was on the chart before,
+	// because leaving that out can do more harm than going on until a nurse has looked.
+	Unconfirmed bool
 }
 
 // A Chart answers questions about a History. It never changes, so many goroutines may use it.

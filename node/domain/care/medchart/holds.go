@@ -115,13 +115,19 @@ func (q question) anyStepSince(fits func(*step) bool) bool {
 	return q.anyStep(func(s *step) bool { return (s == q.order.step || s.Data.Step > q.order.Data.Step) && fits(s) })
 }
 
-func (q question) unseenAllergies() (unseen []Allergy) {
+// unseenAllergies are those that hold the order.
+func (q question) unseenAllergies() []Allergy {
+	return slices.DeleteFunc(q.standingAllergies(), q.order.line.isOnlyWarnedBy)
+}
+
+// standingAllergies name the order, and no prescriber has overruled them.
+func (q question) standingAllergies() (standing []Allergy) {
 	for _, a := range q.order.allergies {
 		if a.covers(q.known()) && !q.anyStepSince(func(s *step) bool { return q.order.line.chart.isOverruled(a, s) }) {
-			unseen = append(unseen, a)
+			standing = append(standing, a)
 		}
 	}
-	return unseen
+	return standing
 }
 
 // unseenStops are those of other lines. A stop of the order's own line has ended it.

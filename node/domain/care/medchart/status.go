@@ -40,6 +40,7 @@ type LineStatus struct {
 	AsNeeded *care.Slot      `json:"asNeeded,omitempty" doc:"A dose at this moment, if the order has no times"`
 
 	CheckTimes bool `json:"checkTimes,omitempty" doc:"The time zone was corrected: confirm or change the times. Doses are offered meanwhile"`
+	Warned     bool `json:"warned,omitempty" doc:"An allergy that only a partner has reported names it. Doses are offered meanwhile"`
 }
 
 // Status returns what holds at now.
@@ -91,6 +92,7 @@ func (l *Line) status(now time.Time) LineStatus {
 	s := LineStatus{Line: l.ID, Step: l.Version(), Orders: l.Orders(now), Holds: l.Holds(now)}
 	s.Last = l.lastDose(l.remaining(t)[0].substance, t)
 	s.CheckTimes = !l.AwaitsTimeCheck(now).IsZero()
+	s.Warned = l.HasUnconfirmedAllergy(now)
 	isHere := !l.isOutOfCare(never) && !l.chart.IsAway(now)
 	if next := l.Upcoming(now, 1); len(next) > 0 && isHere {
 		s.Next = &next[0]

@@ -1,5 +1,8 @@
 package table
 
+// ReportedFacts are the allergies and medicines that a partner has reported. Rows are only added.
+var ReportedFacts = ofCase("reported facts", "care.ReportedFact", travels, aboutPerson, revokesNothing)
+
 // What the medicine chart keeps beside the rows that travel.
 var (
 	// CaseID.

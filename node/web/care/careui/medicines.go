@@ -28,6 +28,7 @@ func medicineRoutes(r router, under string) {
 	r.Page("GET "+at, (*pageRequest).medicinesPage, "getMedicines", access.Assist, domain.ReadCase)
 	r.Page("POST "+at, (*pageRequest).addMedicine, "previewMedicine addMedicine", access.Assist)
 	r.Page("POST "+at+"/alergi", (*pageRequest).setAllergies, "setAllergies", access.Assist)
+	r.Page("POST "+at+"/laporan", (*pageRequest).compareReported, "compareReported", access.Assist)
 	r.Page("GET "+at+"/kembali", web.Unfilled((*pageRequest).showReturn), "getMedicines", access.Assist, domain.ReadCase)
 	r.Page("POST "+at+"/kembali", (*pageRequest).checkReturn, "checkReturn", access.Assist)
 	r.Page("GET "+at+doseparts.BackPage, web.Unfilled((*pageRequest).showBack), "getMedicines", access.Assist, domain.ReadCase)
@@ -219,7 +220,11 @@ func (v *pageRequest) finishStep(f *ui.Form, err error, showForm func(*ui.Form) 
 func (v *pageRequest) mentionActs(m medicineDay, mention caseload.AllergyMention) []ui.Act {
 	listed, path := cmp.Or(m.Listed, &care.Allergies{}), m.show.Path+"/alergi"
 	version := strconv.FormatUint(listed.Step, 10)
-	add := ui.PostTo(path, v.T("medicine.unlisted.add"), "to", care.MergeAllergies(listed.To, mention.To), "_versi", version)
+	fields := []string{"to", care.MergeAllergies(listed.To, mention.To), "_versi", version}
+	if mention.Source != "" { // this also answers a report that names no substance
+		fields = append(fields, "coret", string(mention.ID))
+	}
+	add := ui.PostTo(path, v.T("medicine.unlisted.add"), fields...)
 	if m.Listed == nil {
 		return []ui.Act{add.About(mention.To)}
 	}

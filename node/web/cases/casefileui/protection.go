@@ -22,7 +22,7 @@ func (v *pageRequest) showWarnings(form *ui.Form) error {
 	}
 	var options []ui.Option
 	for _, w := range f.InheritedWarnings() {
-		options = append(options, ui.Option{Value: w.ID, Label: w.Text})
+		options = append(options, ui.Option{Value: w.ID, Label: w.Text, Hint: w.Source})
 	}
 	return v.Present(err, ui.PageProps{Title: v.T("protection.warnings"), Form: form}, warningsBody(v, form, options))
 }

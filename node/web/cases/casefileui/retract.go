@@ -50,7 +50,7 @@ var entriesOfTabs = map[string][]table.Name{
 	"rencana":   {table.Plans, table.Conferences, table.Tasks, table.FormSheets, table.FormAnswers, table.Discharges, table.Visits},
 	"layanan": {
 		table.Services, table.Stays, table.Provisions, table.Programmes, table.Medicines, table.Rounds, table.Allergies,
-		table.CareIncidents, table.Dangers, table.Notes,
+		table.ReportedFacts, table.CareIncidents, table.Dangers, table.Notes,
 	},
 	"orang":   {table.Circle, table.Members, table.TracingWishes, table.Consents},
 	"privasi": {table.Consents, table.Circle},

@@ -124,6 +124,7 @@ func referralFields(r partnerintake.InboundReferral) *ui.Form {
 	f := ui.NewForm(url.Values{"_versi": {strconv.Itoa(r.Version())}})
 	ui.Fill(f, r.ReferralText)
 	f.SetDate("born", r.Born)
+	fillSafety(f, r.Safety)
 	return f
 }
 
@@ -163,6 +164,8 @@ func (v *agentVisit) showStaleDraft(f *ui.Form) error {
 		{"born", "inbound.born", ""}, {"sex", "claim.sex", "sex"}, {"address", "partner.address", ""}, {"phone", "claim.phone", ""},
 		{"agrees", "agent.agrees", ""}, {"number", "agent.number", ""}, {"nik", "claim.nik", ""},
 		{"bidang", "field.bidang", "bidang"}, {"secrecy", "field.secrecy", "secrecy"},
+		{fieldAllergies, "reported.ask.allergies", ""}, {fieldMedicines, "reported.ask.medicines", ""},
+		{fieldWarnings, "reported.ask.warnings", ""},
 	} {
 		said := func(f *ui.Form) string {
 			values := ui.Chosen[string](f, field.name)
@@ -206,7 +209,7 @@ func (v *agentVisit) saveReferral() (err error) {
 		return v.showIncompleteReferral(f)
 	}
 	in := ui.Read[partnerintake.ReferralText](f)
-	in.Born = f.Date("born")
+	in.Born, in.Safety = f.Date("born"), readSafety(f)
 	version, _ := strconv.Atoi(f.Value("_versi")) // the use case refuses a wrong one
 	var id partnerintake.ID
 	if f.Value("buat") == "teruskan" {
@@ -269,7 +272,7 @@ func (v *agentVisit) actOnReferral() (err error) {
 	case "tarik":
 		next, err = "/meja", v.desk.Withdraw(v.Ctx, v.agent, id)
 	default:
-		next, err = agentPath(id), v.desk.Write(v.Ctx, v.agent, id, f.Trim("message"))
+		next, err = agentPath(id), v.desk.Write(v.Ctx, v.agent, id, f.Trim("message"), readSafety(f))
 	}
 	return v.finish(f, err, v.showReferral, next, v.stepDone(f, id, err))
 }

@@ -94,7 +94,7 @@ func (v *pageRequest) enterInbound() error {
 		return v.showPaperInbound(f)
 	}
 	in := ui.Read[partnerintake.PaperReferral](f)
-	in.Born = f.Date("born")
+	in.Born, in.Safety = f.Date("born"), readSafety(f)
 	r, err := v.Intake.Enter(v.Ctx, v.By, in)
 	if err != nil {
 		return v.ShowFaults(f, err, v.showPaperInbound)
@@ -222,6 +222,7 @@ func (v *pageRequest) inboundStations(r partnerintake.InboundReferral) []ui.Stag
 
 func (v *pageRequest) inboundFacts(r partnerintake.InboundReferral) (f parts.Facts) {
 	f = parts.Facts{{Label: v.T("field.need"), Value: r.Need, Body: ui.Text(r.Need)}} // the page keeps its lines apart; the letter reads Value
+	f = append(f, v.safetyFacts(r.Safety)...)
 	f.Add(v.T("field.urgency"), v.Code("urgency", string(r.Urgency)))
 	f.Bidang(v.PageRequest, r.Bidang)
 	if r.Born != "" {

@@ -82,7 +82,7 @@ func kindOfRecord(k care.Kind, r care.Record[care.Checked]) referral.ChangeKind 
 
 func kindOfTable(k care.Kind) referral.ChangeKind {
 	switch {
-	case slices.Contains([]table.Name{table.Medicines, table.Rounds, table.Allergies}, k.Table):
+	case slices.Contains([]table.Name{table.Medicines, table.Rounds, table.Allergies, table.ReportedFacts}, k.Table):
 		return referral.ChangeMedicines
 	case k.Vital:
 		return referral.ChangeRisks
