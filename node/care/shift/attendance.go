@@ -116,9 +116,8 @@ func (r request) wasAway(c domain.Case, day domain.Day) (bool, error) {
 	if departed, err := r.departedBy(c, day); departed != nil || err != nil {
 		return departed != nil, err
 	}
-	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID)
-	covers := func(a care.Absence) bool { return a.Covers(day, r.base.Today()) }
-	return slices.ContainsFunc(care.AbsencesAt(stays, r.base.Balai), covers), err
+	absence, err := r.recordedAbsence(c.ID, day)
+	return absence != nil, err
 }
 
 // isRecordedBy reports whether a service is that of c. One without a course, as earlier releases wrote them, is known by its name.

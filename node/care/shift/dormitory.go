@@ -18,7 +18,7 @@ import (
 // A Query says what to read of a house.
 type Query struct {
 	Case  domain.CaseID // only this resident
-	Day   domain.Day    // all doses of that day, in place of those around now
+	Day   domain.Day    // who was away on that day, and all its doses in place of those around now
 	Days  int           // how far back the events go; 0: one day
 	Notes bool
 	Paper bool // say who needs a sheet of their own
@@ -161,6 +161,29 @@ func (r request) departedBy(c domain.Case, day domain.Day) (*care.Absence, error
 	return away, nil
 }
 
+// absenceOn returns nil if the roll call of a day has the resident as present. The page of a list on paper and the saving
+// of that list both ask here, so that an unchanged row is no change.
+func (r request) absenceOn(o occupant, day domain.Day) (*care.Absence, error) {
+	if day == r.base.Today() {
+		return o.stay.Data.NowAway(), nil
+	}
+	return r.recordedAbsence(o.ID(), day)
+}
+
+// recordedAbsence returns the absence that covers a day in any stay of the case at this balai, or nil.
+func (r request) recordedAbsence(id domain.CaseID, day domain.Day) (*care.Absence, error) {
+	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, id)
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range care.AbsencesAt(stays, r.base.Balai) {
+		if a.Covers(day, r.base.Today()) {
+			return &a, nil
+		}
+	}
+	return nil, nil
+}
+
 func (r request) addResident(to *DormitoryShift, o occupant, q Query) (err error) {
 	now, firstDay := r.base.Now(), domain.DayOf(to.Since)
 	person, err1 := o.Person()
@@ -169,10 +192,11 @@ func (r request) addResident(to *DormitoryShift, o occupant, q Query) (err error
 	events, err4 := r.incidents(o, to.Since)
 	transfer, err5 := journey.TransferOf(r.tx, o.Case())
 	departed, err6 := r.departedBy(o.Case(), cmp.Or(q.Day, domain.DayOf(now)))
-	if err := cmp.Or(err1, err2, err3, err4, err5, err6); err != nil {
+	absence, err7 := r.absenceOn(o, cmp.Or(q.Day, domain.DayOf(now)))
+	if err := cmp.Or(err1, err2, err3, err4, err5, err6, err7); err != nil {
 		return err
 	}
-	person.Away = cmp.Or(departed, o.stay.Data.NowAway())
+	person.Away = cmp.Or(departed, absence)
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
 	row.OwnSheet, row.Arrival = q.Paper && r.ownSheet(o), reportedArrival(transfer)
 	row.Journey = journey.WhereaboutsOf(transfer)

@@ -113,7 +113,11 @@ func (r request) changeState(dormitory care.Dormitory, change RollCallChange, da
 	if departed != nil {
 		return errOnTransfer
 	}
-	if StateOf(o.stay.Data.NowAway()) == change.State {
+	recorded, err := r.absenceOn(*o, day)
+	if err != nil {
+		return err
+	}
+	if StateOf(recorded) == change.State {
 		return nil
 	}
 	if err := setState(&o.stay.Data, change.State, day, r.base.Now()); err != nil {
