@@ -25,6 +25,12 @@ func (c *Client) ListApps(ctx context.Context) (Apps, error) {
 	return call[Apps](ctx, c, Request{Method: "GET", Path: "/api/v1/apps"})
 }
 
+// ListArrivals calls GET /api/v1/arrivals.
+// Who has come from another balai, and still needs a bed (admit) or the comparison of their travel sheet (checkReturn).
+func (c *Client) ListArrivals(ctx context.Context, q ListArrivalsQuery) (Arrivals, error) {
+	return call[Arrivals](ctx, c, Request{Method: "GET", Path: "/api/v1/arrivals", Query: values(q)})
+}
+
 // ListAssisted calls GET /api/v1/assisted.
 // The people whom the caller helps, with the caller's tasks.
 func (c *Client) ListAssisted(ctx context.Context) (Page[Assisted], error) {

@@ -424,6 +424,34 @@ type Arrival struct {
 	Urgency     string    `json:"urgency,omitempty"` // normal (if left out), 3d, or 24h, which opens a case at once
 }
 
+// ArrivalCounts is the schema ArrivalCounts of the OpenAPI document.
+type ArrivalCounts struct {
+	NeedBed            int `json:"needBed"`            // You may not give them a bed
+	NeedComparison     int `json:"needComparison"`     // You may not compare their travel sheet
+	MedicinesWithNoBed int `json:"medicinesWithNoBed"` // They are on no round, and people does not show their medicines
+}
+
+// Arrivals is the schema Arrivals of the OpenAPI document.
+type Arrivals struct {
+	People []ArrivedPerson `json:"people"` // Those whom you help, lead or supervise. A collective referral stands together
+	Others ArrivalCounts   `json:"others"` // Those whom colleagues must see to. No confidential case or medicine is counted
+}
+
+// ArrivedPerson is the schema ArrivedPerson of the OpenAPI document.
+type ArrivedPerson struct {
+	Case         string `json:"case"`
+	Number       string `json:"number"`
+	Name         string `json:"name"`
+	Sex          string `json:"sex,omitempty"`
+	Age          string `json:"age,omitempty"`   // In years, or from and to: 34, 9-11
+	Group        string `json:"group,omitempty"` // Of their collective referral
+	NeedsBed     bool   `json:"needsBed,omitempty"`
+	ReadsFile    bool   `json:"readsFile,omitempty"`    // You may open the whole case, and give a bed with admit
+	Family       int    `json:"family,omitempty"`       // With readsFile: how many other members of their family are in this case
+	HasMedicines bool   `json:"hasMedicines,omitempty"` // Only if you give their doses
+	Compare      bool   `json:"compare,omitempty"`      // Their travel sheet waits for your checkReturn
+}
+
 // Aside is the schema Aside of the OpenAPI document.
 type Aside struct {
 	By   string    `json:"by"`
@@ -2474,7 +2502,7 @@ type Erasure struct {
 
 // Errand is the schema Errand of the OpenAPI document.
 type Errand struct {
-	Kind        string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, cancel request, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind        string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger unattended, danger review, missed contact, incident, answer, cancel request, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words       string    `json:"words,omitempty"`       // More about it, as somebody wrote it
 	Reason      string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
 	Case        string    `json:"case,omitempty"`        // Where it leads, if it is about a case
@@ -3370,7 +3398,8 @@ type Handoff struct {
 type HandoffGroup struct {
 	ID       string    `json:"id"`
 	Handoffs []Handoff `json:"handoffs"`
-	Beds     int       `json:"beds"` // How many beds the open handoffs in this list ask for
+	Beds     int       `json:"beds"`             // How many beds the open handoffs in this list ask for
+	Others   int       `json:"others,omitempty"` // How many more belong to it, whose cases you may not open. No confidential case is counted
 }
 
 // HandoffNote is the schema HandoffNote of the OpenAPI document.
@@ -3854,7 +3883,7 @@ type IssuedCode struct {
 
 // Item is the schema Item of the OpenAPI document.
 type Item struct {
-	Kind         string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger review, missed contact, incident, answer, cancel request, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
+	Kind         string    `json:"kind"`                  // safety, danger, danger comes, danger unheard, danger unattended, danger review, missed contact, incident, answer, cancel request, answered, travels, resting, due, review, half typed, no worker, worker left, bed, ended and the stage, serves, trouble, stopped, left over, death close, death tell, journey, bed ahead, journey out, journey in, handover, reconcile, telephone, secrecy, sign, sent back, unfinished, plan, month, letter and its state, partner letter, partner silent, partner answered, complaint, import, around, around answered, device and what it needs, course result, site check, judge, asked, basis, correct, erasure close, confirm, tell, second, seconded, account, restore, suspended, overdue and its kind, or notice and its kind
 	Words        string    `json:"words,omitempty"`       // More about it, as somebody wrote it
 	Reason       string    `json:"reason,omitempty"`      // Coded reason of an offer that came to nothing
 	Case         string    `json:"case,omitempty"`        // Where it leads, if it is about a case
@@ -4313,6 +4342,11 @@ type LinkedAccount struct {
 type ListAidChangesQuery struct {
 	AfterSigning string `url:"afterSigning"` // true: only changes after the period was first signed
 	Cursor       string `url:"cursor"`       // next of the page before
+}
+
+// ListArrivalsQuery is the query of [Client.ListArrivals].
+type ListArrivalsQuery struct {
+	Group string `url:"group"` // Only the people of this collective referral
 }
 
 // ListBatchesQuery is the query of [Client.ListBatches].

@@ -50,7 +50,7 @@ func (n *Node) serveCare() {
 	}))
 	n.serve(staffapi.TravelSheetCalls(n.cases, &n.folder.Names))
 	n.serve(staffapi.ShiftCalls(n.shifts, n.cases, n.accounts), shiftui.Pages(shiftui.Deps{
-		Shifts: n.shifts, Cases: n.cases, Accounts: n.accounts,
+		Shifts: n.shifts, Cases: n.cases, Accounts: n.accounts, Tasks: n.tasks,
 	}))
 	n.serve(staffapi.FieldCalls(n.fieldwork), fieldworkui.Pages(fieldworkui.Deps{Fieldwork: n.fieldwork, Cases: n.cases, Lists: n.lists}))
 }

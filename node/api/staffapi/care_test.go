@@ -30,6 +30,9 @@ const goalText = `{"problem":"belum bisa berjalan","aim":"berjalan 10 meter","co
 func everyCareCall(w *world, do doer) {
 	t := w.t
 	at := w.served()
+	if got := do(w, "budi", "GET", base+"/arrivals", "", 200).Body.String(); !strings.Contains(got, `"people":[]`) {
+		t.Errorf("somebody who was registered here is listed as an arrival: %s", got)
+	}
 	for _, path := range []string{"/day", "/worklist?filter=mine"} {
 		if got := do(w, "budi", "GET", base+path, "", 200).Body.String(); !strings.Contains(got, `"due stage"`) {
 			w.t.Errorf("%s: %s", path, got)

@@ -24,6 +24,7 @@ type HandoffGroup struct {
 	ID       string    `json:"id"`
 	Handoffs []Handoff `json:"handoffs"`
 	Beds     int       `json:"beds" doc:"How many beds the open handoffs in this list ask for"`
+	Others   int       `json:"others,omitempty" doc:"How many more belong to it, whose cases you may not open. No confidential case is counted"`
 }
 
 // A Phase is one piece of work on a group.

@@ -37,6 +37,8 @@ type candidate struct {
 	house   *access.Workplace // of a dose; see foldRounds
 	isGroup bool              // it stands for several people of a collective referral; see foldGroups
 
+	arrivedWith string // the collective referral of somebody who has just come; see foldArrivals
+
 	watch  *watch        // of a marked case; shown makes the task
 	inCase bool          // it is asked what the mark waits for, and not what it asks of the reader
 	signs  []danger.Sign // those that the reader sees
@@ -254,17 +256,18 @@ func (x *Index) forWhom(by domain.Actor) (list []candidate) {
 	list = append(list, x.ofDecree(by, now)...)
 	for k := range x.whom.of(asked...) {
 		on, more := k.on(), k.more()
+		group := more.arrival.collective()
 		if more.watch != nil && k.addresses(more.watch.who, asked) {
 			list = append(list, candidate{on: on, watch: more.watch})
 			list = append(list, x.ofMissedContacts(k, by, now)...)
 		}
 		for _, w := range k.allTasks() {
 			if w.isShownAt(now) && (w.For.Not != by.User || by.User == "") && k.addresses(w.For, asked) {
-				list = append(list, candidate{AssignedTask: w, on: on})
+				list = append(list, candidate{AssignedTask: w, on: on, arrivedWith: group})
 			}
 		}
 		for _, w := range more.rounds.tasksFor(by.User, now) {
-			list = append(list, candidate{AssignedTask: w, on: on, house: more.rounds.foldsInto(w, now)})
+			list = append(list, candidate{AssignedTask: w, on: on, house: more.rounds.foldsInto(w, now), arrivedWith: group})
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.For == by.User && d.Due <= soon }) {
 			list = append(list, candidate{AssignedTask: x.task(d), on: on, due: &d})

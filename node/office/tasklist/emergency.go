@@ -12,7 +12,7 @@ import (
 // last while the work is done, and calling again about those would teach people to ignore the calls.
 var untaken = []string{
 	NoWorker, WorkerLeft, VisitorWaits, VisitorLeft, ToAnswer, ToSign, OwedToPartner + partnerintake.OwesAnswer, PartnerStranded,
-	ToProtect, InDanger, IncidentOpen, OwedToPartner + partnerintake.OwesReading, InboundEmergency, FieldDangerWaits,
+	ToProtect, InDanger, IncidentOpen, OwedToPartner + partnerintake.OwesReading, InboundEmergency, FieldDangerWaits, DangerUnattended,
 }
 
 // EmergencyWaits reports whether the page of by has an emergency that nobody has taken up. Like

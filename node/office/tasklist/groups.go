@@ -25,7 +25,7 @@ func (x *Index) foldGroups(tx domain.Tx, by domain.Actor, list []candidate) ([]c
 		balai       domain.BalaiCode
 	}
 	groups := map[key][]candidate{}
-	list = foldRounds(list)
+	list = foldArrivals(foldRounds(list))
 	out := list[:0]
 	for _, f := range list {
 		group, err := groupOf(tx, f)
@@ -40,7 +40,7 @@ func (x *Index) foldGroups(tx domain.Tx, by domain.Actor, list []candidate) ([]c
 	}
 	var folded []candidate
 	for k, tasks := range groups {
-		folded = append(folded, groupTask(k.group, tasks))
+		folded = append(folded, groupTask("/rujukan/kelompok/"+k.group+groupPages[k.kind], tasks))
 	}
 	folded, err := x.withoutDone(tx, by, folded) // the group's task is acknowledged under its own key
 	return append(out, folded...), err
@@ -59,7 +59,7 @@ func groupOf(tx domain.Tx, f candidate) (string, error) {
 }
 
 // groupTask has the urgency and deadline of the most pressing task, and the dangers of all.
-func groupTask(group string, tasks []candidate) candidate {
+func groupTask(page string, tasks []candidate) candidate {
 	if len(tasks) == 1 {
 		return tasks[0]
 	}
@@ -67,8 +67,7 @@ func groupTask(group string, tasks []candidate) candidate {
 	task := candidate{AssignedTask: tasks[0].AssignedTask, isGroup: true}
 	task.Name, task.Number, task.Case = "", "", ""
 	task.Count = len(tasks)
-	task.Path = "/rujukan/kelompok/" + group + groupPages[task.Kind]
-	task.Form = task.Path
+	task.Path, task.Form = page, page
 	for _, f := range tasks[1:] {
 		task.Dangers = danger.Sorted(slices.Concat(task.Dangers, f.Dangers))
 		task.AtRisk = task.AtRisk || f.AtRisk

@@ -68,6 +68,7 @@ type Index struct {
 	unclassed map[*kept]struct{} // cases whose secrecy the head has yet to decide about
 	marked    map[*kept]struct{} // open cases with a sign of danger
 	cameIn    map[*kept]struct{} // what stands in the inbox
+	arriving  map[*kept]struct{} // see arrivalOf
 
 	signed    []string  // the months whose report is signed, in order
 	firstCase time.Time // when the first case was opened or imported
@@ -100,6 +101,7 @@ type entry struct {
 	dues      []care.Due
 	news      []AssignedTask
 	watch     *watch // nil: the case has no sign of danger
+	arrival   *arrival
 
 	// Of an open case, for lists and counts.
 	urgency  domain.Urgency // see listedUrgency
@@ -331,6 +333,9 @@ func (x *Index) list(r row, k *kept) {
 	if k.more().watch != nil {
 		x.marked[k] = struct{}{}
 	}
+	if k.more().arrival != nil {
+		x.arriving[k] = struct{}{}
+	}
 	if slices.ContainsFunc(k.tasks, func(w keptTask) bool { return w.like.cameIn() }) {
 		x.cameIn[k] = struct{}{}
 	}
@@ -351,6 +356,7 @@ func (x *Index) list(r row, k *kept) {
 func (x *Index) takeOff(r row, k *kept) {
 	delete(x.unclassed, k)
 	delete(x.marked, k)
+	delete(x.arriving, k)
 	delete(x.cameIn, k)
 	if k.isOpenCase() {
 		x.tally.remove(k)

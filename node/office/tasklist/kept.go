@@ -52,6 +52,8 @@ type rare struct {
 	watch  *watch
 	rounds *rounds
 	bed    care.ID
+
+	arrival *arrival
 }
 
 type keptTask struct {
@@ -80,8 +82,9 @@ func (s *likeTasks) keep(at row, t *entry) *kept {
 	}
 	k.changed = takeOut(&c.changed)
 	k.shared = unique.Make(c)
-	if !t.isCase || len(t.news) > 0 || t.watch != nil || t.rounds != nil || t.bed != "" {
-		k.rare = &rare{at, t.news, t.watch, t.rounds, t.bed}
+	hasCare := t.watch != nil || t.rounds != nil || t.bed != "" || t.arrival != nil
+	if !t.isCase || len(t.news) > 0 || hasCare {
+		k.rare = &rare{at, t.news, t.watch, t.rounds, t.bed, t.arrival}
 	}
 	k.tasks, k.dues = make([]keptTask, len(t.tasks)), make([]keptDue, len(t.dues))
 	for i, w := range t.tasks {

@@ -70,6 +70,7 @@ var kinds = map[string]Kind{
 	MissedContact:    {Harm: HarmSafety, Acknowledged: true, ReturnsAfter: within},
 	DangerComes:      toWarn,
 	DangerUnheard:    toWarn,
+	DangerUnattended: toCallNow,
 	RecordUnheard:    toWarn,
 	NoDeparture:      toWarn,
 

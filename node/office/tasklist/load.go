@@ -269,6 +269,7 @@ func (l *Loader) install() {
 	defer x.mu.Unlock()
 	x.things, x.whom, x.about = l.found, newAudiences(), map[domain.CaseID]map[row]struct{}{}
 	x.unclassed, x.marked, x.cameIn = map[*kept]struct{}{}, map[*kept]struct{}{}, map[*kept]struct{}{}
+	x.arriving = map[*kept]struct{}{}
 	x.tally = tally{cases: map[caseKind]map[caseTraits]*caseGroup{}, beds: map[care.ID]int{}}
 	for _, k := range l.inOrder {
 		x.list(k.more().at, k)

@@ -192,7 +192,7 @@ func (x *Index) ofMark(tx domain.Tx, by domain.Actor, f candidate) (_ candidate,
 }
 
 // withMarks puts in place of each marked case what it asks of by. Those who may not know of a danger
-// do not even hear that something waits.
+// get nothing here: see ofUnattended.
 func (x *Index) withMarks(tx domain.Tx, by domain.Actor, list []candidate) []candidate {
 	out := make([]candidate, 0, len(list))
 	marks := sync.OnceValue(func() map[domain.CaseID][]danger.Kind { return x.markedFor(tx, by) })

@@ -258,6 +258,7 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 	if err := r.addTeamWork(t, c, f.Since); err != nil {
 		return nil, err
 	}
+	t.arrival = arrivalOf(f, t.rounds, r.Now())
 	if err := r.addCaseExpiries(t, c); err != nil {
 		return nil, err
 	}

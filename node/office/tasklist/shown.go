@@ -60,8 +60,10 @@ func (x *Index) shownToToken(tx domain.Tx, by domain.Actor, list []candidate) (o
 // shown leaves out what by may not know of, and strips the details where they may only know that
 // something waits.
 func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []candidate, err error) {
-	by.StepUp = true                 // one more proof is asked for when it is done
-	list = x.withMarks(tx, by, list) // a copy
+	by.StepUp = true // one more proof is asked for when it is done
+	if list, err = x.withDangers(tx, by, list); err != nil {
+		return nil, err
+	}
 	if list, err = x.protectFieldTasks(domain.UnguardedTx(tx), by, list); err != nil {
 		return nil, err
 	}

@@ -18,6 +18,8 @@ var _ = addRows([]pageRow{
 	{name: "group, departure", as: "head", path: "/rujukan/kelompok/{group}/berangkat", says: "Ikut perjalanan ini?"},
 	{name: "group, nobody to answer", as: "head", path: "/rujukan/kelompok/{group}/jawab", says: "Tidak termasuk dalam langkah ini"},
 	{name: "group, nobody arrives", as: "head", path: "/rujukan/kelompok/{group}/tiba", says: "Tidak termasuk dalam langkah ini"},
+	{name: "arrivals, beds", as: "worker", path: "/kedatangan/tempat-tidur", says: "Tempat tidur bagi yang baru tiba"},
+	{name: "arrivals, medicines", as: "worker", path: "/kedatangan/obat", says: "Cocokkan obat PM yang baru tiba"},
 })
 
 // A groupScene is a mother, her baby and further adults, who are offered to a balai with 24 beds.

@@ -38,6 +38,7 @@ type FakeHandoffs struct {
 	Offered      referral.NewOffer
 	Refused      error
 	Consented    domain.CaseID // the one case that may be offered on a consent
+	Others       int           // of its group, whom the reader may not see
 }
 
 func (d *FakeHandoffs) Read(context.Context, domain.Actor, domain.HandoffID) (referral.Handoff, error) {
@@ -59,6 +60,10 @@ func (d *FakeHandoffs) List(_ context.Context, _ domain.Actor, q referral.Handof
 		return p, domain.JoinFieldErrors(domain.FieldError{Field: "within", Words: "must be 1 to 365 days"})
 	}
 	return p, nil
+}
+
+func (d *FakeHandoffs) Group(_ context.Context, _ domain.Actor, id string) (referral.HandoffGroup, error) {
+	return referral.HandoffGroup{ID: id, Handoffs: []referral.Handoff{d.H}, Others: d.Others}, nil
 }
 
 func (d *FakeHandoffs) Preparations(context.Context, domain.Actor) ([]referral.Draft, error) {

@@ -111,6 +111,7 @@ func TestARevisedPlanAsksWithWhomItWasMade(t *testing.T) {
 func TestACourseAsksWhoCameAndWhoPassed(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani, webtest.WithHandoffs(&webtest.FakeHandoffs{}), func(c *webtest.Config) {
 		c.Sections = append(c.Sections, shiftui.Pages(shiftui.Deps{
+			Tasks:    c.Tasks,
 			Shifts:   shift.New(c.Cases.Base(), c.Cases, nil),
 			Cases:    c.Cases,
 			Accounts: c.People,

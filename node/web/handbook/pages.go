@@ -90,6 +90,7 @@ var tasksOfPages = map[string]string{
 	"/rujukan/{id}":           "menjawab-rujukan",
 	"/bersama":                "banyak-kasus",
 	"/kasus/bersama":          "banyak-kasus",
+	"/kedatangan":             "kelompok",
 	"/rujukan/kelompok":       "kelompok",
 	"/pertanyaan":             "menjawab-rujukan",
 	"/rujukan/{id}/{langkah}": "serah-terima",

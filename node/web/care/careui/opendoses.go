@@ -152,14 +152,21 @@ func (v *pageRequest) readReturn(f *ui.Form, m medicineDay) (in medicines.Return
 	if m.Status.Sheet != "" {
 		in.Matching, faults = readMatching(f, m)
 	}
+	doses, unanswered := v.readAnswers(f, m)
+	in.Doses = doses
+	return in, append(faults, unanswered...)
+}
+
+// readAnswers returns the doses of an absence or a journey, and each fault of their fields once.
+func (v *pageRequest) readAnswers(f *ui.Form, m medicineDay) (all []medicines.NewDose, faults []domain.FieldError) {
 	for _, q := range returnQuestions(m) {
 		doses, err := v.readAnswer(f, q, m)
-		in.Doses = append(in.Doses, doses...)
+		all = append(all, doses...)
 		for _, fault := range domain.FieldErrors(err) {
 			if !slices.Contains(faults, fault) {
 				faults = append(faults, fault)
 			}
 		}
 	}
-	return in, faults
+	return all, faults
 }

@@ -37,6 +37,7 @@ type Deps struct {
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	arrivalRoutes(r)
 	assistRoutes(r)
 	careRoutes(r)
 	incidentRoutes(r)

@@ -54,9 +54,13 @@ func (v *pageRequest) readDormitory(q shift.Query) (shift.DormitoryShift, error)
 }
 
 func (v *pageRequest) showDormitory(status int, h shift.DormitoryShift, part string, f *ui.Form, body templ.Component) error {
+	arrivals, err := v.arrivalsFor(h, part)
+	if err != nil {
+		return err
+	}
 	current, _ := domain.First(v.tabs(h, part), func(t ui.Tab) bool { return t.Current })
 	props := ui.PageProps{Title: i18n.Dotted(h.Name, current.Label), Head: h.Name, Form: f}
-	return v.ShowStatus(status, props, dormitoryBody(v, h, part, body))
+	return v.ShowStatus(status, props, dormitoryBody(v, h, part, arrivals, body))
 }
 
 func keepsMedicines(h shift.DormitoryShift) bool {

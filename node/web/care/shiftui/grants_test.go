@@ -45,7 +45,7 @@ func newDormitory(t *testing.T) *dormitory {
 	d := &dormitory{}
 	d.World = webtest.NewStrict(t, head, func(c *webtest.Config) {
 		d.shifts = shift.New(c.Cases.Base(), c.Cases, nil)
-		c.Sections = append(c.Sections, shiftui.Pages(shiftui.Deps{Shifts: d.shifts, Cases: c.Cases, Accounts: c.People}))
+		c.Sections = append(c.Sections, shiftui.Pages(shiftui.Deps{Shifts: d.shifts, Cases: c.Cases, Accounts: c.People, Tasks: c.Tasks}))
 	})
 	for _, a := range []domain.Actor{head, nurse, carer} {
 		d.Put(table.Users, domain.NodeOwner, string(a.User), domain.User{ID: a.User, Name: a.Name, Roles: a.Roles})

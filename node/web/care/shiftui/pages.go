@@ -5,6 +5,7 @@ import (
 	"serasi/node/care/shift"
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/web"
 )
@@ -23,6 +24,7 @@ type Deps struct {
 	Shifts   *shift.Service
 	Cases    *caseload.Cases
 	Accounts *access.Accounts
+	Tasks    *tasklist.Index
 }
 
 // Pages returns the pages of this package.
@@ -30,7 +32,7 @@ func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
 	r.Page("GET /wisma/{row}", web.Unfilled((*pageRequest).showRollCall), "getShift", access.Assist)
 	r.Page("POST /wisma/{row}", (*pageRequest).takeRollCall, "takeRollCall", access.Assist)
-	r.Page("GET /wisma/{row}/obat", (*pageRequest).roundPage, "getShift", access.Assist)
+	r.Page("GET /wisma/{row}/obat", (*pageRequest).roundPage, "getShift listArrivals", access.Assist)
 	r.Page("GET /wisma/{row}/obat/{id}", (*pageRequest).dosesPage, "getShift", access.Assist)
 	r.Page("POST /wisma/{row}/obat/{id}", (*pageRequest).recordRound, "recordRound", access.Assist)
 	r.Page("POST /wisma/{row}/obat/{id}/batal", (*pageRequest).takeBackRound, "takeBackRound", access.Assist)

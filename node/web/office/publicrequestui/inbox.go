@@ -61,6 +61,13 @@ type boxView struct {
 	staff []domain.Colleague
 }
 
+// othersInGroup counts the people of a collective referral whom the list leaves out. The list is shown even if that fails.
+func (v *pageRequest) othersInGroup(id string) int {
+	group, err := v.Handoffs.Group(v.Ctx, v.By, id)
+	v.WarnIf(err, "the others of a group could not be counted")
+	return group.Others
+}
+
 func (v *pageRequest) inboxPage() (err error) {
 	b := boxView{Query: v.inboxQuery()}
 	switch {

@@ -54,10 +54,21 @@ func dangerDetail(v *web.PageRequest, dir *directory.Directory, e tasklist.TaskI
 		return i18n.Dotted(what, format.JoinNonEmpty(sliceutil.Map(e.Users, v.NameOf)...))
 	case e.Kind == tasklist.DangerUnheard:
 		return callAdvice(v, dir, "danger.call", e.Balai)
+	case e.Kind == tasklist.DangerUnattended:
+		return unattendedAdvice(v, e)
 	case e.Kind == tasklist.InDanger:
 		return danger.Advice(e.Dangers, v.Lang)
 	}
 	return ""
+}
+
+// unattendedAdvice says whom to phone about a hidden danger, and what to do if nobody answers.
+func unattendedAdvice(v *web.PageRequest, e tasklist.TaskItem) string {
+	otherwise := v.T("unattended.head")
+	if v.May(domain.GrantSecrecy) {
+		otherwise = v.T("unattended.grant")
+	}
+	return i18n.Sentences(v.TOf("unattended.call", "who", e.Words), otherwise)
 }
 
 // TaskAct is the label of the button of a task: that of its kind, else of the first word of

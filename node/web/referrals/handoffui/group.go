@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/office/tasklist"
 	"serasi/node/referrals/directory"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/format"
@@ -60,12 +61,29 @@ func (r groupRow) isOpenFor(phase referral.Phase) bool {
 	return r.Awaits(phase) && (may || plans)
 }
 
+// collectiveOf is "" for a family whose members were referred one by one.
+func collectiveOf(g referral.HandoffGroup) string {
+	if g.Handoffs[0].Group == g.ID {
+		return g.ID
+	}
+	return ""
+}
+
 // overviewPath is the page that shows how far everybody in g has come.
 func overviewPath(g referral.HandoffGroup) string {
-	if g.Handoffs[0].Group == g.ID {
+	if collectiveOf(g) != "" {
 		return "/rujukan/kelompok/" + g.ID
 	}
 	return "/rujukan/" + g.ID
+}
+
+// pageAfterGroup leads on to the beds once residents have arrived, if the reader gives beds.
+func (v *pageRequest) pageAfterGroup(phase referral.Phase, g referral.HandoffGroup) string {
+	hasResidents := slices.ContainsFunc(g.Handoffs, func(h referral.Handoff) bool { return h.Residential })
+	if phase == referral.PhaseArrival && hasResidents && v.May(domain.AddToCase) {
+		return tasklist.ArrivalPath(tasklist.ArrivalBedsPath, collectiveOf(g))
+	}
+	return overviewPath(g)
 }
 
 // nameInGroup is the person's name and case number, or their initials while the case is not here.

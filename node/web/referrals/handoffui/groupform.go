@@ -141,7 +141,7 @@ func (v *pageRequest) saveGroup(page referral.Phase) error {
 		err = domain.JoinFieldErrors(faults...)
 	}
 	again := func(f *ui.Form) error { return v.showGroup(f, page) }
-	return v.Finish(f, err, again, overviewPath(g), v.N("group.done."+string(phase), len(step.People)))
+	return v.Finish(f, err, again, v.pageAfterGroup(phase, g), v.N("group.done."+string(phase), len(step.People)))
 }
 
 // resolveGroupAnswers turns the ticks of those who were chosen into the texts of their records. It puts faults into f.

@@ -26,7 +26,10 @@ func (svc *Service) Group(ctx context.Context, by domain.Actor, id string) (g re
 		if err != nil {
 			return err
 		}
-		g, err = svc.viewGroup(r, by, id, members)
+		if g, err = svc.viewGroup(r, by, id, members); err != nil {
+			return err
+		}
+		g.Others, err = svc.countOthers(r, by, id, members)
 		return err
 	})
 	return stored.ZeroOnError(g, err)
