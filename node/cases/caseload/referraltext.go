@@ -56,8 +56,9 @@ func CompleteHealthText(tx domain.Tx, c domain.Case, written string, now time.Ti
 	if err != nil {
 		return "", err
 	}
-	isNamed := func(m care.Medicine) bool { return copyrules.Quotes(written, m.Name) }
-	s.Medicines = slices.DeleteFunc(s.Medicines, isNamed)
+	// A medicine's name alone is not enough: written may give an earlier dose, or say that it was stopped.
+	isQuoted := func(m care.Medicine) bool { return copyrules.Quotes(written, prescriptionText(m)) }
+	s.Medicines = slices.DeleteFunc(s.Medicines, isQuoted)
 	var added string
 	for _, sentence := range s.safetySentences() {
 		if strings.Contains(written, sentence) {

@@ -57,6 +57,24 @@ func TestAPartnersReportTravelsAndIsInTheLetter(t *testing.T) {
 	next.wantReported(there, medicine)
 }
 
+func TestAMedicinesNameInALetterDoesNotHideTodaysDose(t *testing.T) {
+	w := newWard(t, "SRK")
+	surely(w.Medicines().Add(ctx, w.lead, w.c.ID, prescription("Metotreksat", "19:00")))
+	complete := func(written string) (text string) {
+		ok(t, w.store.View(func(tx domain.Tx) error {
+			text = surely(caseload.CompleteHealthText(tx, surely(domain.CaseOf(tx, w.c.ID)), written, w.Base().Now()))
+			return nil
+		}))
+		return text
+	}
+	const earlier = "Metotreksat 3 tablet seminggu sekali."
+	text := complete(earlier)
+	if !strings.Contains(text, "pukul 19:00") || !strings.HasSuffix(text, earlier) {
+		t.Errorf("the health text is: %s", text)
+	}
+	same(t, complete(text), text)
+}
+
 func TestAReportedAllergyAndWarningFollowThePersonIntoALaterCase(t *testing.T) {
 	w := newWard(t, "SRK")
 	w.report(w.c.ID, hospitalsReport)

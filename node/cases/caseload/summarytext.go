@@ -73,14 +73,18 @@ func SplitHealthText(text string) (copied ChartText, rest string) {
 // prescriptions give name, dose and times, with the days as a letter writes them.
 func (s Summary) prescriptions() (list []string) {
 	for _, m := range s.Medicines {
-		text, _, _ := strings.Cut(m.InWords(), ". Mulai "+string(m.From))
-		text += ", mulai " + letter.SpellBirth(string(m.From))
-		if m.Until != "" {
-			text += " sampai " + letter.SpellBirth(string(m.Until))
-		}
-		list = append(list, text)
+		list = append(list, prescriptionText(m))
 	}
 	return list
+}
+
+func prescriptionText(m care.Medicine) string {
+	text, _, _ := strings.Cut(m.InWords(), ". Mulai "+string(m.From))
+	text += ", mulai " + letter.SpellBirth(string(m.From))
+	if m.Until != "" {
+		text += " sampai " + letter.SpellBirth(string(m.Until))
+	}
+	return text
 }
 
 func (s Summary) named() (list []string) {
