@@ -314,10 +314,10 @@ func TestEveryReferralOfAPartnerBringsAllFactsOfSafety(t *testing.T) {
 	})
 }
 
-// noteInbound leaves in $inbound the one referral that waits for an answer.
+// noteInbound leaves the referral R-$n in $inbound.
 func (j journey) noteInbound() {
 	j.T.Helper()
-	j.must(`worker: GET /inbound?state=sent -> total==1 inbound=items.0.id`)
+	j.must(`worker: GET /inbound?number=R-$n -> total==1 inbound=items.0.id`)
 }
 
 func (j journey) post(u *user, path string, fields url.Values) {
