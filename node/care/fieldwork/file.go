@@ -27,7 +27,7 @@ type attempt struct {
 
 	parentWaits bool
 	filed       bool
-	released    []Card // waited for the person whom this entry has registered
+	released    []Card // waited for the person whom this entry has registered, or for its date
 }
 
 // errSettled rolls a transaction back because another request came first.
@@ -164,6 +164,9 @@ func (a *attempt) settle(tx domain.Tx, id domain.CaseID) (err error) {
 		}
 	}
 	if !a.isNew {
+		if err := a.redateAttachments(tx); err != nil {
+			return err
+		}
 		if err := a.card.remove(tx); err != nil {
 			return err
 		}
