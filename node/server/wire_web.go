@@ -56,6 +56,7 @@ func (n *Node) newSite() (*web.Site, error) {
 		Once:        n.replays,
 		Allowed:     f.Authorizer().Ever,
 		NeedsStepUp: access.NeedsStepUp,
+		Secret:      f.DB.Secret,
 		Balai:       f.ID.Balai(),
 		Names:       &f.Names,
 		Zone:        f.Zone,

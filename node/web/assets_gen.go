@@ -5,8 +5,8 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile    = "/aset/app.21f2e9663d1f.css"
-	scriptFile   = "/aset/app.87f9acb36de6.js"
-	onDemandFile = "/aset/app-more.f1af78c897e0.js"
+	scriptFile   = "/aset/app.d47b1ecc8608.js"
+	onDemandFile = "/aset/app-more.8361fd383c1e.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -25,7 +25,7 @@ var PartFiles = map[string]string{
 	"counts.css":        "/aset/app-counts.975aa8d38ea5.css",
 	"doses.css":         "/aset/app-doses.2a5cda53a778.css",
 	"field.css":         "/aset/app-field.eea3ddb55e74.css",
-	"field.js":          "/aset/app-field.311e5093344f.js",
+	"field.js":          "/aset/app-field.2f152f79e419.js",
 	"filter.css":        "/aset/app-filter.02813254510d.css",
 	"find.css":          "/aset/app-find.a9ef7705c9d9.css",
 	"grid.css":          "/aset/app-grid.bf24882fb0a4.css",
@@ -37,7 +37,7 @@ var PartFiles = map[string]string{
 	"live.css":          "/aset/app-live.e14b2953af5e.css",
 	"map.css":           "/aset/app-map.0a6240c27892.css",
 	"ministages.css":    "/aset/app-ministages.d833dd38a1e0.css",
-	"offline.js":        "/aset/app-offline.a75e375c0e68.js",
+	"offline.js":        "/aset/app-offline.428f66cefae3.js",
 	"onlyif.css":        "/aset/app-onlyif.fa7316c6a5a7.css",
 	"options.css":       "/aset/app-options.af721d4a83a4.css",
 	"pager.css":         "/aset/app-pager.5a7cb601c893.css",

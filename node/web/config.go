@@ -55,6 +55,10 @@ type Config struct {
 	// who one is.
 	NeedsStepUp func(err error) bool
 
+	// Secret derives a key for one purpose, which stays the same after a restart or a restore. It may be nil: browsers then
+	// keep no drafts during an outage.
+	Secret func(purpose string, size int) ([]byte, error)
+
 	Names        *directory.Names
 	OtherMembers func() []directory.Nameplate
 

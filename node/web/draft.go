@@ -28,14 +28,22 @@ const FieldDraftPage = "_halaman"
 // the draft notes it as empty; otherwise the page would fill in the stored tick again.
 const fieldBoxes = "_kotak"
 
-// saveDraft keeps what stands in a form while it is being typed.
+// saveDraft keeps what stands in a form while it is being typed, or what the browser has kept of it during an outage.
 func (v *PageRequest) saveDraft() error {
-	err := v.KeepDraft(v.Request.PostForm, v.back())
+	save := v.saveTypedDraft
+	if v.Request.PostForm.Has(fieldDraftAge) {
+		save = v.saveLateDraft
+	}
+	err := save()
 	if errors.Is(err, caseload.ErrTooManyDrafts) { // the script shows these words below the form
 		http.Error(v.Response, v.T("draft.toomany"), http.StatusTooManyRequests)
 		return nil
 	}
-	if err != nil {
+	return err
+}
+
+func (v *PageRequest) saveTypedDraft() error {
+	if err := v.KeepDraft(v.Request.PostForm, v.back()); err != nil {
 		return err
 	}
 	v.Response.WriteHeader(http.StatusNoContent)
@@ -44,11 +52,21 @@ func (v *PageRequest) saveDraft() error {
 
 // KeepDraft stores sent fields as the draft that they name, typed on a page.
 func (v *PageRequest) KeepDraft(sent url.Values, page string) error {
-	if sent.Get("_draf") == "" {
-		return domain.Invalid.Because("this is no form that keeps drafts")
+	d, err := draftOf(sent, page)
+	if err != nil {
+		return err
 	}
 	v.isUnfinished = true
+	return v.saveWithHealths(d)
+}
+
+// draftOf reads the fields of a form that was typed on a page.
+func draftOf(sent url.Values, page string) (caseload.Draft, error) {
 	fields := url.Values{}
+	d := caseload.Draft{Form: sent.Get("_draf"), Case: domain.CaseID(sent.Get("_kasus")), Fields: fields}
+	if d.Form == "" || !d.IsTyped() {
+		return d, domain.Invalid.Because("this is no form that keeps drafts")
+	}
 	for _, name := range sent[fieldBoxes] {
 		fields.Set(name, "")
 	}
@@ -57,19 +75,16 @@ func (v *PageRequest) KeepDraft(sent url.Values, page string) error {
 			fields[name] = values
 		}
 	}
-	if err := v.keepHealthsApart(sent.Get("_draf"), fields); err != nil {
-		return err
-	}
 	if sent.Has(FieldDraftPage) {
 		page = paths.Local(sent.Get(FieldDraftPage))
 	}
 	if page != "/" {
 		fields.Set(FieldDraftPage, page)
 	}
-	return v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, sent.Get("_draf"), domain.CaseID(sent.Get("_kasus")), fields)
+	return d, nil
 }
 
-var notInDrafts = []string{fieldBoxes, "_draf", "_kasus", FieldNumber, fieldTask, FieldDraftPage, "password"}
+var notInDrafts = []string{fieldBoxes, "_draf", "_kasus", FieldNumber, fieldTask, FieldDraftPage, fieldDraftAge, "password"}
 
 // DraftPath is the page of one draft.
 func DraftPath(name string, id domain.CaseID) string {
@@ -102,7 +117,7 @@ func (v *PageRequest) draftsPage() error {
 	}
 	var links []ui.NavItem
 	for _, d := range mine {
-		if !d.IsInternal() && !d.IsVisit() { // an unfiled visit is the only copy, and has its own page
+		if d.IsTyped() { // an unfiled visit is the only copy, and has its own page
 			links = append(links, ui.NavItem{Href: DraftPath(d.Form, d.Case), Label: i18n.Time(v.Ctx, d.At)})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/web/parts/sliceutil"
@@ -19,8 +20,36 @@ const fieldHealths = "_kesehatan"
 // healthDraft begins with an underscore, which keeps it off the list of tasks.
 func healthDraft(form string) string { return "_kesehatan " + form }
 
-// keepHealthsApart moves the health texts out of the fields of a draft.
-func (v *PageRequest) keepHealthsApart(form string, fields url.Values) error {
+// saveWithHealths saves the draft of a form, and each of its health texts apart. No health text is kept unless the
+// form's draft names it, so the limit of drafts also limits them.
+func (v *PageRequest) saveWithHealths(d caseload.Draft) error {
+	drafts := v.site.cfg.Cases.Drafts()
+	healths := takeHealths(d.Fields)
+	was, err := drafts.Begun(v.By, d.Form, d.Case)
+	if err != nil {
+		return err
+	}
+	for _, id := range caseIDs(was.Fields[fieldHealths]) {
+		if healths[id] != nil {
+			continue
+		}
+		if err := drafts.Drop(v.Ctx, v.By, healthDraft(d.Form), id); err != nil {
+			return err
+		}
+	}
+	if err := drafts.Save(v.Ctx, v.By, d.Form, d.Case, d.Fields); err != nil {
+		return err
+	}
+	for _, id := range caseIDs(d.Fields[fieldHealths]) {
+		if err := drafts.Save(v.Ctx, v.By, healthDraft(d.Form), id, healths[id]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// takeHealths removes the health texts from the fields of a draft. It returns the edited ones, and names them in fieldHealths.
+func takeHealths(fields url.Values) map[domain.CaseID]url.Values {
 	byCase := map[domain.CaseID]url.Values{}
 	for name, values := range fields {
 		_, id, isHealth := strings.Cut(name, referral.HealthField(""))
@@ -34,17 +63,15 @@ func (v *PageRequest) keepHealthsApart(form string, fields url.Values) error {
 		delete(fields, name)
 	}
 	fields.Del(fieldHealths)
+	edited := map[domain.CaseID]url.Values{}
 	ids := slices.Sorted(maps.Keys(byCase))
 	for _, id := range ids[:min(len(ids), referral.MaxGroup)] {
-		if !domain.IsID(string(id)) || isAsPrefilled(byCase[id]) {
-			continue
+		if domain.IsID(string(id)) && !isAsPrefilled(byCase[id]) {
+			edited[id] = byCase[id]
+			fields.Add(fieldHealths, string(id))
 		}
-		if err := v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, healthDraft(form), id, byCase[id]); err != nil {
-			return err
-		}
-		fields.Add(fieldHealths, string(id))
 	}
-	return nil
+	return edited
 }
 
 // isAsPrefilled reports whether a text and the hidden copy of its prefill are the same.

@@ -143,7 +143,7 @@ func (v *PageRequest) identify(k routeKind) error {
 		}
 		return nil
 	}
-	if err := v.applyRequestedLock(); err != nil {
+	if err := v.applyLockCookie(); err != nil {
 		return err
 	}
 	by, s, err := v.findSession(k.unattended || v.IsRefresh())
@@ -280,7 +280,7 @@ func (v *PageRequest) ShowStatus(status int, p ui.PageProps, body templ.Componen
 		p.Lock, p.TimeLeft = v.lockCookie(), v.secondsLeft()
 		v.drawMenu(&p)
 		if !v.Practice { // the script would touch what this browser keeps for the real balai
-			p.Account = string(v.By.User)
+			p.Account, p.DraftKey = string(v.By.User), v.draftKey()
 		}
 		told, mark, _ := strings.Cut(v.takeFlash(), savedSeparator)
 		p.Flash, p.Slip = told, v.slipLink(p)

@@ -39,7 +39,11 @@ func (s *Site) cookieNameAt(balai domain.BalaiCode) string {
 	return "serasi-" + string(balai)
 }
 
-func (v *PageRequest) setCookie(value string) { v.SendCookie(v.site.cookieName(), value) }
+// setCookie gives the browser a new session. A lock or a sign-out that the browser remembers was about the one before.
+func (v *PageRequest) setCookie(session string) {
+	v.SendCookie(v.site.cookieName(), session)
+	v.SendCookie(v.lockCookie(), "")
+}
 
 // SendCookie sets a cookie until the browser closes. An empty value deletes it.
 func (v *PageRequest) SendCookie(name, value string) { v.KeepCookie(name, value, 0) }
@@ -199,24 +203,17 @@ func (v *PageRequest) signIn() error {
 	return v.Show(ui.PageProps{Title: v.T("typed.title")}, keptBody(v.writtenIn(kept.Get("_draf"), kept), back))
 }
 
-// leave signs out, or locks the session for a page without script.
+// leave signs out or locks the session, for a page without script and for the page of a locked session.
 func (v *PageRequest) leave() error {
-	quick := v.Request.PostForm.Get("cara") == "tutup"
-	if v.cookie != "" {
-		act := v.site.cfg.Sessions.SignOut
-		if quick {
-			act = v.site.cfg.Sessions.Lock
-		}
-		if err := act(v.Ctx, v.cookie); err != nil {
+	if v.Request.PostForm.Get("cara") == "tutup" {
+		if err := v.lockSession(v.cookie); err != nil {
 			return err
 		}
-	}
-	if quick {
 		return v.Redirect("/tutup")
 	}
-	v.setCookie("")
-	v.leaveTraining()
-	v.Response.Header().Set("Clear-Site-Data", `"cache"`)
+	if err := v.SignOut(); err != nil {
+		return err
+	}
 	return v.Redirect("/masuk")
 }
 
@@ -257,13 +254,16 @@ func (v *PageRequest) first() error {
 const CookieYear = 365 * 24 * time.Hour
 
 // SignOut ends the session of this browser, if it has one.
-func (v *PageRequest) SignOut() error {
-	if v.cookie != "" {
-		if err := v.site.cfg.Sessions.SignOut(v.Ctx, v.cookie); err != nil {
+func (v *PageRequest) SignOut() error { return v.endSession(v.cookie) }
+
+func (v *PageRequest) endSession(cookie string) error {
+	if cookie != "" {
+		if err := v.site.cfg.Sessions.SignOut(v.Ctx, cookie); err != nil {
 			return err
 		}
 	}
-	v.setCookie("")
+	v.SendCookie(v.site.cookieName(), "")
+	v.leaveTraining()
 	v.Response.Header().Set("Clear-Site-Data", `"cache"`)
 	return nil
 }

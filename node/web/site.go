@@ -118,11 +118,12 @@ func (s *Site) assets() error {
 			}
 		}
 		h := w.Header()
-		h.Set("Cache-Control", "public, max-age=31536000, immutable")
+		h.Set("Cache-Control", "max-age=31536000, immutable")
 		h.Set("Vary", "Accept-Encoding")
 		if strings.HasSuffix(name, ".css") || strings.HasSuffix(name, ".js") { // only a document needs these, and they weigh on a first load
 			h.Del("Content-Security-Policy")
 			h.Del("Cross-Origin-Opener-Policy")
+			h.Del("Cross-Origin-Resource-Policy") // these files are the same for everybody
 			h.Del("Permissions-Policy")
 			h.Del("Referrer-Policy")
 			h.Del("X-Accel-Buffering")

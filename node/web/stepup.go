@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"strings"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/web/parts/paths"
@@ -18,7 +19,7 @@ import (
 // The page that asks for the password carries that number, so it names and does that act
 // even if other pages have asked for a step-up since.
 const (
-	pendingDraft = "_maksud"
+	pendingDraft = caseload.HeldRequest
 	fieldPending = "untuk"
 )
 

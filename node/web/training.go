@@ -54,6 +54,9 @@ func isRealPage(path string) bool {
 func (s *Site) WithTraining(pages http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		role := s.traineeRole(r)
+		if s.asksToSignOut(r) { // that ends the training too, and only the real site knows its cookies
+			role = ""
+		}
 		isUpdate := r.URL.Path == changesPath
 		isOfRealTab := isUpdate && !r.URL.Query().Has(queryPractice)
 		if role == "" || isOfRealTab || isRealPage(r.URL.Path) && r.URL.Path != "/akun" {

@@ -157,7 +157,7 @@ func (v *PageRequest) pageSession(isUnattended bool) (sessionState, error) {
 		return sessionLocked, nil
 	case by.User != "":
 		return sessionOpen, nil
-	case v.CookieValue(v.site.cookieName()) == "": // signing out deletes the cookie
+	case v.CookieValue(v.site.cookieName()) == "", v.site.asksToSignOut(v.Request): // signing out deletes the cookie
 		return sessionGone, nil
 	}
 	return sessionEnded, nil

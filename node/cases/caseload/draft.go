@@ -11,6 +11,9 @@ type Draft = formdrafts.Draft
 // UnfiledVisit begins the form name of a draft that holds a visit which the node could not file.
 const UnfiledVisit = formdrafts.UnfiledVisit
 
+// HeldRequest begins the form name of a draft that holds a request while its user gives the password.
+const HeldRequest = formdrafts.HeldRequest
+
 // ErrTooManyDrafts refuses a new draft of a user who has reached the limit.
 var ErrTooManyDrafts = formdrafts.ErrTooMany
 

@@ -184,7 +184,7 @@ func TestAnErasureEndsTheDraftOfThatPersonsRegistration(t *testing.T) {
 	ok(t, d.Drafts().Save(ctx, worker, "daftar b", "", map[string][]string{"_lagi": {string(erased.ID)}}))
 	ok(t, d.Drafts().Save(ctx, worker, "daftar c", "", map[string][]string{"name": {"Budi"}}))
 	surely(feature.TableHooksOf(d.Cases).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil))
-	if left := surely(d.Drafts().OutsideCases(worker)); len(left) != 1 || left[0].Form != "daftar c" {
+	if left := surely(d.Drafts().OutsideCases(worker, "daftar")); len(left) != 1 || left[0].Form != "daftar c" {
 		t.Errorf("left are %v", left)
 	}
 }

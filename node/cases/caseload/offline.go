@@ -104,7 +104,8 @@ func (a Assistance) AllowOffline(ctx context.Context, by domain.Actor, allowed b
 // ReceiveVisit takes a sealed visit once, however often it is sent. Its writer cannot read or mend
 // it on the telephone, so a visit that no case takes becomes a draft and is not refused. So does an unfinished one.
 //
-// The error is Forbidden, or Invalid if it was not sealed for this node and this account.
+// The error is Forbidden, or Invalid if it was not sealed for this node and this account. It is ErrTooManyDrafts if
+// by has too many unfiled visits; the phone then keeps this one.
 func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed string) (VisitReceipt, error) {
 	var row offlineRow
 	err := a.cs.cfg.Peek(ctx, by, access.Assist, ofNotes, func(r *domain.GuardedTx) (err error) {
@@ -136,6 +137,9 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed st
 			"text": {visit.Text},
 		}}
 		if err := assists(r, by); err != nil {
+			return err
+		}
+		if err := formdrafts.CheckRoomForVisit(r, d); err != nil {
 			return err
 		}
 		return put(r, table.Drafts, "", formdrafts.RowID(by.User, d.Form), d)

@@ -27,9 +27,21 @@ type OverdueVisit struct {
 	Since  time.Time `json:"since"`
 }
 
-func unfiledVisits(tx domain.Tx) ([]Draft, error) {
-	drafts, err := stored.Rows[Draft](tx, table.Drafts, domain.NodeOwner)
-	return slices.DeleteFunc(drafts, func(d Draft) bool { return !d.IsVisit() }), err
+// unfiledVisits returns those of all users. It does not decode their other drafts, which may be many and large.
+func unfiledVisits(tx domain.Tx) (visits []Draft, err error) {
+	err = tx.Each(table.Drafts, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		_, form, _ := strings.Cut(id, " ")
+		d := Draft{Form: form}
+		if !d.IsVisit() {
+			return true, nil
+		}
+		if err := decode(&d); err != nil {
+			return false, err
+		}
+		visits = append(visits, d)
+		return true, nil
+	})
+	return visits, err
 }
 
 func (a Assistance) overdueVisits(tx domain.Tx) ([]Draft, error) {

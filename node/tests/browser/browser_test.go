@@ -335,7 +335,8 @@ func (p *tab) waitFor(what, expr string) {
 	}
 }
 
-const loaded = "document.readyState === 'complete' && location.protocol !== 'about:'"
+// loaded is false on the blob: page that a slow sign-out passes through.
+const loaded = "document.readyState === 'complete' && !['about:', 'blob:'].includes(location.protocol)"
 
 // visit goes to an address, as one that is typed in or followed from a mail.
 func (p *tab) visit(path string) {

@@ -10,7 +10,9 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/phoneseal"
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
@@ -72,8 +74,8 @@ func testWhatWasErasedIsGone(t *testing.T) {
 	b.Must("worker", http.MethodPost, "/trips", map[string]string{"kind": "visit", "place": "Selo", "day": "2020-01-02"}, &trip)
 	b.Must("worker", http.MethodPost, "/trips/"+trip.ID+"/people", map[string]string{"need": "basic", "name": rare + " Kencana"}, nil)
 	b.Document(id, "letter", "surat "+rare, "isi "+rare)
+	sendUnfiledVisit(t, b, rare+" Kencana")
 	for _, form := range []url.Values{
-		{"_draf": {"kunjungan/" + nobody}, "who": {rare + " Kencana"}},
 		{"_draf": {"insiden"}, "how": {rare + " hilang"}, "case": {string(id)}},
 		{"_draf": {"catatan"}, "_kasus": {string(id)}, "text": {rare}},
 		{"_draf": {"terima"}, "name": {rare}, "nik": {"3372045708900001"}},
@@ -230,4 +232,17 @@ func testErasedFromACollectiveOffer(t *testing.T) {
 	for _, b := range []*nodetest.Balai{srk, mgl} {
 		b.Inside(func(tx domain.Tx) error { return (&bench{t: t, b: b}).nothingSays(tx, rare) })
 	}
+}
+
+// sendUnfiledVisit hands in a visit that names its person and no case number, so the node keeps it as a draft.
+func sendUnfiledVisit(t *testing.T, b *nodetest.Balai, who string) {
+	t.Helper()
+	var rule caseload.OfflineRule
+	b.Must("head", http.MethodPut, "/offline", map[string]bool{"allowed": true}, &rule)
+	visit := fmt.Appendf(nil, `{"who":%q,"at":%q,"text":"Sehat."}`, who, b.Now().Format(time.RFC3339))
+	sealed, err := phoneseal.Seal(rule.Key, "serasi visit 1", string(b.Worker()), visit)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.Must("worker", http.MethodPost, "/offline/visits", map[string]string{"sealed": sealed}, nil)
 }

@@ -12,7 +12,6 @@ document.getElementById('salah')?.focus();
 addEventListener('submit', e => {
   const form = e.target, by = e.submitter;
   if (e.defaultPrevented || form.method !== 'post' || by?.hasAttribute('data-quick')) return;
-  for (const f of form.querySelectorAll('[data-most]')) if (f.files[0]?.size > f.dataset.most) { e.preventDefault(); say.textContent = f.dataset.large; return; }
   if (form.going && form.going === (by || form)) { e.preventDefault(); return; }
   form.going = by || form;
   const words = say.textContent = data.sending || '';
@@ -22,18 +21,13 @@ const allowResending = () => { for (const form of document.forms) form.going = n
 addEventListener('pageshow', allowResending);
 addEventListener('mayresend', allowResending);
 
-// Visits without network: any page looks after those that wait here, and after the form that is stored.
-const me = data.user, shelf = 'serasi-visits';
-if (me) {
-  document.querySelector('.menu form').addEventListener('submit', e => setTimeout(() => {
-    if (!e.defaultPrevented && localStorage.writer) { localStorage.writer = '-'; window.caches?.delete(shelf); }
-  }));
-  (async () => {
-    const last = localStorage.writer, waiting = Object.keys(localStorage).some(name => name.startsWith('visit '));
-    if (document.querySelector('[data-visits]') || !waiting && (last === me || !last && !await window.caches?.has(shelf))) return;
-    await (await loadOnDemand()).lookAfterVisits();
-  })().catch(() => {}); // the next page tries again
+// Any page looks after the drafts and the visits that wait in this browser, and after a visit form that is stored for somebody else.
+async function checkStorage() {
+  const writer = localStorage.writer, ownEntries = writer === data.user ? 1 : 0;
+  const hasWork = localStorage.length > ownEntries || !writer && await window.caches?.has('serasi-visits');
+  if (hasWork) await (await loadOnDemand()).lookAfterStorage();
 }
+if (data.user) checkStorage().catch(() => {}); // the next page tries again
 
 for (const button of all('[data-print]')) {
   button.hidden = false;

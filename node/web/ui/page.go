@@ -44,6 +44,7 @@ type PageProps struct {
 	OnDemand  string // address of the part of the script that is loaded when it is needed
 	Updates   string // address at which a Live page asks what has changed
 	Lock      string // name of the cookie by which a Live page locks its session
+	DraftKey  string // encrypts the drafts that the browser keeps for Account while the node is off
 	TimeLeft  int    // seconds until the session of a Live page ends, unless it is used
 	NoSession bool   // the browser's session is locked or over, which the page tells the other tabs
 	IsAnswer  bool   // the page answers a form, so the text in its boxes is not saved

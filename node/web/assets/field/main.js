@@ -28,7 +28,7 @@ let renders = 0;
 
 const view = el('div');
 const tabs = new BroadcastChannel('serasi-field');
-/** It tells of Lock screen in another tab: see page/current.js. */
+/** It tells of Lock screen and Sign out in another tab: see page/current.js. */
 const session = new BroadcastChannel('session');
 const outbox = new Outbox(() => vault?.pack, peopleChanged);
 const safekeeping = new Safekeeping(peopleChanged);
@@ -138,7 +138,7 @@ async function start() {
   root.replaceChildren(alertBox, outbox.element, safekeeping.element, view);
   document.head.append(el('link', {rel: 'manifest', href: `${home}/manifest`}));
   tabs.onmessage = app.lock;
-  session.onmessage = message => message.data === 'lock' && app.lock();
+  session.onmessage = message => ['lock', 'out'].includes(message.data) && app.lock();
   for (const type of ['pointerdown', 'keydown', 'input']) addEventListener(type, noteActivity, true);
   document.addEventListener('visibilitychange', lockIfIdle);
   addEventListener('pagehide', forgetSecrets); // it must not read the database: see store.js

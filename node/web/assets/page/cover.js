@@ -10,14 +10,14 @@ export let restorePage = () => {};
 /** Says on the cover why it offers no sign-in yet. A page of the node replaces it. */
 export const coverStatus = create('p', {role: 'status'});
 
-/** The cover says that the screen is locked. That needs no request, because the node may be off. */
-export function hidePage() {
+/** The cover needs no request, because the node may be off. */
+export function hidePage(heading = data.locked) {
   if (cover) return;
   const nodes = [...body.childNodes], title = document.title, address = location.href, top = scrollY;
   const focused = /** @type {HTMLElement | null} */ (document.activeElement);
   const main = create('main', {className: 'wrap', tabIndex: -1});
   coverStatus.textContent = '';
-  main.append(create('h1', {textContent: data.locked}), coverStatus);
+  main.append(create('h1', {textContent: heading}), coverStatus);
   cover = create('div', {});
   cover.append(main);
   body.replaceChildren(cover);

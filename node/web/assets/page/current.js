@@ -1,12 +1,12 @@
 // Keeps a page current: its session, the count of the inbox and its live parts. A visible tab waits in one request until
 // something changes. A hidden tab holds no connection, because a browser opens only six to a server over HTTP/1.1.
 import {cover, coverStatus, hidePage, restorePage} from './cover.js';
-import {all, data, warning} from './dom.js';
+import {all, closest, data, warning} from './dom.js';
 import {inbox, setInbox} from './inbox.js';
 import {loadOnDemand, onDemand} from './load.js';
-import {isIdle, isLocked, noteTyping, requestLock, setTimeLeft} from './lock.js';
+import {isIdle, isLocked, isSignedOut, noteTyping, requestLock, requestSignOut, setTimeLeft} from './lock.js';
 import {isRefusal, request} from './request.js';
-import {leaveWithoutAsking, mayBeLeaving} from './unsaved.js';
+import {leaveWithoutAsking, mayBeLeaving, mustAsk, typedIn} from './unsaved.js';
 
 /**
  * The node's answer: see pageUpdate in updates.go.
@@ -21,8 +21,10 @@ const reportTypingEvery = 30000, checkCoverEvery = 1000;
 /** A locked session takes no drafts, so the other tabs give the tab in which the lock was pressed this long to save. */
 const timeForDrafts = 1000;
 
-/** A sign-out deletes the cookie before the next page has come. Closing this page meanwhile would cancel that one. */
-const timeToLeave = 15000;
+const closedPage = '/tutup?sesi=lain';
+
+/** A page is whole and idle by then, also on a slow connection. */
+const prefetchAfter = 5000;
 
 /** The user for whom the page was drawn. */
 const user = new URLSearchParams(data.live?.split('?')[1]).get('untuk');
@@ -30,14 +32,14 @@ const user = new URLSearchParams(data.live?.split('?')[1]).get('untuk');
 const hasLiveParts = all('[data-from]').length > 0;
 
 /**
- * Tabs tell each other whose session they have seen, '' for none, or 'lock' when Lock screen is pressed.
+ * Tabs tell each other whose session they have seen, '' for none, 'lock' for Lock screen, or 'out' for Sign out.
  * The channel ends at the port, so each balai has its own.
  */
 const otherTabs = new BroadcastChannel('session');
 
 let round = new AbortController(); // ends the present request or pause
 let mayWait = true; // whether the node may hold the next request until something changes
-let hasFailed = false, hasTyped = false, typingReported = Date.now();
+let isClosing = false, hasFailed = false, hasTyped = false, typingReported = Date.now();
 
 /** The status that has ended the renewal of the live parts. @type {number | undefined} */
 let stoppedBy;
@@ -77,14 +79,10 @@ async function followSession(session) {
     return;
   }
   hidePage();
-  const shown = /** @type {HTMLElement} */ (cover);
-  if (session === 'gone') {
-    leaveWithoutAsking();
-    if (onDemand?.wasUsed(shown)) location.replace('/');
-    else setTimeout(() => location.replace('/tutup?sesi=lain'), mayBeLeaving ? timeToLeave : 0);
-    return;
-  }
-  await (await loadOnDemand()).fillCover(shown, session === 'locked');
+  const shown = /** @type {HTMLElement} */ (cover), module = await loadOnDemand();
+  if (session !== 'gone') return module.fillCover(shown, session === 'locked');
+  leaveWithoutAsking();
+  await module.leaveGoneSession(typedIn, shown, closedPage, mayBeLeaving);
 }
 
 /** @param {HTMLElement[]} parts @param {AbortSignal} signal */
@@ -97,11 +95,12 @@ async function renewParts(parts, signal) {
 
 /** Asks once, and returns the pause before the next time. @param {AbortSignal} signal */
 async function update(signal) {
+  if (isClosing) return untilWoken;
   if (isLocked()) await onDemand?.saveDrafts();
   const parts = document.hidden || stoppedBy !== undefined || !hasLiveParts ? [] : all('[data-stamp]');
   const news = await nextUpdate(parts, signal);
   const isOlderThanLock = news.session === 'open' && isLocked();
-  if (signal.aborted || isOlderThanLock) return whileVisible;
+  if (signal.aborted || isClosing || isOlderThanLock) return whileVisible;
   setTimeLeft(news.left);
   await followSession(news.session);
   if (news.session === 'locked') return Math.min(news.left * 1000, whileHidden); // Once it has ended, the sign-in needs a user name.
@@ -156,17 +155,45 @@ function lockInPlace(e) {
   askNow();
 }
 
-/** Also covers a tab that has missed the message of a lock, because it was asleep, still loading or in the back-forward cache. */
+/** Removes the page from memory after a sign-out. @param {string} next Where the tab goes once the node answers. */
+function closePage(next) {
+  if (isClosing) return;
+  isClosing = true;
+  hidePage(data.out);
+  leaveWithoutAsking();
+  round.abort();
+  // Without the module and the node, the browser's own error page takes the place of this one.
+  loadOnDemand().then(module => module.leaveSignedOut(typedIn, next)).catch(() => location.replace(next));
+}
+
+/** @param {SubmitEvent} e */
+function signOutInPlace(e) {
+  if (e.defaultPrevented || !closest(e, '.menu')) return;
+  e.preventDefault();
+  if (mustAsk(true) && !confirm(data.unsaved)) return;
+  requestSignOut();
+  otherTabs.postMessage('out');
+  closePage('/masuk');
+  if (data.user) localStorage.writer &&= '-'; // The stored visit form now writes for nobody: see parts/offline.js.
+}
+
+/** Also covers a tab that has missed the message, because it was asleep, still loading or in the back-forward cache. */
 function coverIfDue() {
+  if (isSignedOut()) closePage(closedPage);
   if (cover || !(isLocked() || isIdle())) return;
   hidePage();
   askNow();
 }
 
-if (user || 'closed' in data) otherTabs.postMessage(user ?? '');
+if (user || 'closed' in data) {
+  otherTabs.postMessage(user ?? '');
+  // Drafts and Sign out need the module during an outage. The sign-in page puts it into the cache while the password is typed.
+  setTimeout(() => request(data.more).catch(() => {}), user ? prefetchAfter : 0);
+}
 
 if (user) {
   otherTabs.onmessage = message => {
+    if (message.data === 'out') closePage(closedPage);
     if (message.data !== user) hidePage();
     if (cover) setTimeout(askNow, message.data === 'lock' ? timeForDrafts : 0);
   };
@@ -181,6 +208,7 @@ if (user) {
     if (hasTyped && Date.now() - typingReported > reportTypingEvery) askNow();
   });
   addEventListener('submit', lockInPlace);
+  addEventListener('submit', signOutInPlace);
   addEventListener('online', askNow);
   addEventListener('pageshow', e => e.persisted && askNow());
   document.addEventListener('visibilitychange', askNow);

@@ -1,11 +1,18 @@
 // What a page knows about its session without asking the node. The node's side is lock.go.
 import {data} from './dom.js';
 
-/** The lock is a cookie, so that every tab sees it, and the browser's next request takes it to the node. */
-export function requestLock() {
+/**
+ * A lock or a sign-out is a cookie, so that every tab sees it, and the browser's next request takes it to the node.
+ * @param {'new' | 'out'} value
+ */
+function setCookie(value) {
   // biome-ignore lint/suspicious/noDocumentCookie: The Cookie Store API is asynchronous, and needs HTTPS.
-  document.cookie = `${data.lock}=new; path=/; samesite=lax${data.lock.startsWith('__Host-') ? '; secure' : ''}`;
+  document.cookie = `${data.lock}=${value}; path=/; samesite=lax${data.lock.startsWith('__Host-') ? '; secure' : ''}`;
 }
+
+export const requestLock = () => setCookie('new'), requestSignOut = () => setCookie('out');
+
+export const isSignedOut = () => document.cookie.includes(`${data.lock}=out`);
 
 /** The node deletes the cookie once the session is open again. */
 export const isLocked = () => document.cookie.includes(`${data.lock}=`);

@@ -6,7 +6,7 @@ import {loadOnDemand, onDemand} from './load.js';
 
 // A page that answers a form shows text that was sent and not saved, so its boxes count as typed from the start.
 const isAnswer = 'answer' in data;
-const typedIn = new Set(/** @type {Box[]} */ (isAnswer ? all('textarea') : []));
+export const typedIn = new Set(/** @type {Box[]} */ (isAnswer ? all('textarea') : []));
 
 /** The form that is being sent. @type {EventTarget | null} */
 let sending = null;
@@ -20,18 +20,19 @@ export function leaveWithoutAsking() { mayAsk = false; }
 /** A line of text counts as prose from three words on. @param {Box} box */
 const holdsProse = box => box.type === 'textarea' ? /\S/.test(box.value) : box.type === 'text' && /\S\s+\S+\s+\S/.test(box.value);
 
-/** @param {Box} box */
-function isUnsaved(box) {
+/** @param {Box} box @param {boolean} [isSigningOut] */
+function isUnsaved(box, isSigningOut) {
   const form = box.form, isChanged = isAnswer || box.value !== box.defaultValue;
   if (form?.getAttribute('method') !== 'post' || form === sending) return false;
-  return isChanged && holdsProse(box) && !onDemand?.keepsDraft(box);
+  return isChanged && holdsProse(box) && !onDemand?.keepsDraft(box, isSigningOut);
 }
 
-const mustAsk = () => mayAsk && [...typedIn].some(isUnsaved);
+/** @param {boolean} [isSigningOut] */
+export const mustAsk = isSigningOut => mayAsk && [...typedIn].some(box => isUnsaved(box, isSigningOut));
 
 /** Loads the drafts, and tells them what was typed meanwhile. Until that succeeds, every typed box asks. @param {Event} e */
 async function startDrafts(e) {
-  if (onDemand || !closest(e, '[data-draft], [data-max]')) return;
+  if (onDemand || !closest(e, '[data-draft], [data-max], [data-most]')) return;
   await loadOnDemand().catch(() => {});
   if (onDemand && e.type === 'input' && !sending) e.target?.dispatchEvent(new Event('input', {bubbles: true}));
 }

@@ -60,7 +60,7 @@ func draftQuery(form *ui.Form) url.Values {
 
 // unfinishedIntakes lead to the reader's drafts of registrations. They show only initials, because visitors see the screen.
 func (v *pageRequest) unfinishedIntakes(but string) (links []ui.NavItem, err error) {
-	mine, err := v.Cases.Drafts().OutsideCases(v.By)
+	mine, err := v.Cases.Drafts().OutsideCases(v.By, intakeDraft, "name")
 	if err != nil {
 		return nil, err
 	}

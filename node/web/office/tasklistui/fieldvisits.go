@@ -6,7 +6,6 @@ import (
 	_ "embed"
 	"encoding/json"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -60,8 +59,7 @@ func (v *pageRequest) fieldState() (state fieldState, err error) {
 		return state, err
 	}
 	state.User, state.Key, state.TrainingCookie = string(v.By.User), rule.Key, v.TrainingCookie()
-	drafts, err := v.Cases.Drafts().List(v.Ctx, v.By)
-	state.unfiled = slices.DeleteFunc(drafts, func(d caseload.Draft) bool { return !d.IsVisit() })
+	state.unfiled, err = v.Cases.Drafts().Visits(v.By)
 	return state, err
 }
 

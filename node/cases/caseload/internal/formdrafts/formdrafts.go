@@ -2,7 +2,6 @@
 package formdrafts
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"regexp"
@@ -39,15 +38,6 @@ func (d Draft) IsVisit() bool {
 // IsInternal reports whether a page keeps d for itself, so that no list shows it.
 func (d Draft) IsInternal() bool { return strings.HasPrefix(d.Form, "_") }
 
-// ErrTooMany refuses a new draft at the limit. An unfiled visit and a change to a draft are never refused.
-var ErrTooMany = domain.Conflict.Because("you have too many drafts, so this one is not kept; save or discard some of them")
-
-// Limits of drafts.
-const (
-	MaxSize   = 256 << 10 // bytes of one
-	maxDrafts = 200       // of one person
-)
-
 // draftAge is how long one is kept after the last keystroke.
 var draftAge = time.Duration(table.Drafts.Days()) * 24 * time.Hour
 
@@ -82,29 +72,37 @@ func (s Service) Save(ctx context.Context, by domain.Actor, form string, id doma
 	if err := s.MarkDanger(ctx, by, d); err != nil { // first, so that no dangerous answer is ever stored without its mark
 		return err
 	}
-	if isNew := was.Form == ""; isNew && !d.IsVisit() {
-		if err := s.checkRoom(ctx, by, d); err != nil {
-			return err
-		}
+	if isNew := was.Form == ""; !isNew {
+		return s.put(ctx, by, d, func(domain.Tx) error { return nil })
 	}
-	return s.put(ctx, by, d)
+	inCases, err := s.InCases(ctx, by.User)
+	if err != nil {
+		return err
+	}
+	return s.put(ctx, by, d, func(tx domain.Tx) error { return checkRoom(tx, d, inCases) })
 }
 
-// Hold keeps a request that waits for its user's password. The limit of drafts does not apply, because it must not stop a signature.
+// Hold keeps a request that waits for its user's password. Its name begins with HeldRequest. At the limit the oldest
+// such request is forgotten, because a refusal would stop a signature.
 func (s Service) Hold(ctx context.Context, by domain.Actor, name string, fields map[string][]string) error {
 	d := Draft{Form: name, By: by.User, At: s.Now(), Fields: fields}
 	if err := d.check(); err != nil {
 		return err
 	}
-	return s.put(ctx, by, d)
+	if d.kind() != heldRequest {
+		return errNoForm
+	}
+	return s.put(ctx, by, d, func(tx domain.Tx) error { return forgetOldestHeld(tx, by.User) })
 }
+
+var errNoForm = domain.Invalid.Because("this is no form that keeps drafts")
 
 func (d Draft) check() error {
 	if d.By == "" {
 		return domain.Unknown.Because("sign in first")
 	}
 	if !formName.MatchString(d.Form) {
-		return domain.Invalid.Because("this is no form that keeps drafts")
+		return errNoForm
 	}
 	size := 0
 	for name, values := range d.Fields {
@@ -116,25 +114,16 @@ func (d Draft) check() error {
 	return nil
 }
 
-// checkRoom refuses a new draft at the limit. The rows that pages keep for themselves take no room from a user's drafts.
-func (s Service) checkRoom(ctx context.Context, by domain.Actor, d Draft) error {
-	mine, err := s.List(ctx, by)
-	if err != nil {
-		return err
-	}
-	alike := slices.DeleteFunc(mine, func(old Draft) bool { return old.IsInternal() != d.IsInternal() })
-	if len(alike) >= maxDrafts {
-		return ErrTooMany
-	}
-	return nil
-}
-
-func (s Service) put(ctx context.Context, by domain.Actor, d Draft) error {
+// put stores d, unless makeRoom fails in the same transaction.
+func (s Service) put(ctx context.Context, by domain.Actor, d Draft, makeRoom func(domain.Tx) error) error {
 	return s.Guard.UpdateOwn(ctx, by, func(tx domain.Tx) error {
 		if d.Case != "" {
 			if err := s.CheckNotErased(tx, d.Case); err != nil { // a moment ago
 				return err
 			}
+		}
+		if err := makeRoom(tx); err != nil {
+			return err
 		}
 		return tx.Put(table.Drafts, string(d.Case), RowID(by.User, d.Form), d)
 	})
@@ -156,15 +145,48 @@ func (s Service) Begun(by domain.Actor, form string, id domain.CaseID) (Draft, e
 	return d, nil
 }
 
-// OutsideCases returns the drafts of by that lie under no case, newest first, with their content.
-func (s Service) OutsideCases(by domain.Actor) (mine []Draft, err error) {
+// OutsideCases returns the drafts of by that lie under no case and whose form name begins with prefix, newest first.
+// They have only the given fields. Drafts with other names are not read.
+func (s Service) OutsideCases(by domain.Actor, prefix string, fields ...string) (mine []Draft, err error) {
+	err = s.Guard.ViewOwn(by, func(tx domain.Tx) error {
+		return stored.Each(tx, table.Drafts, domain.NodeOwner, RowID(by.User, prefix), func(_ string, d Draft) error {
+			whole := d.Fields
+			d.Fields = map[string][]string{}
+			for _, name := range fields {
+				d.Fields[name] = whole[name]
+			}
+			mine = append(mine, d)
+			return nil
+		})
+	})
+	return stored.ZeroOnError(s.newestFirst(mine), err)
+}
+
+// Visits returns the unfiled visits of by, newest first, without their content. No other draft is read.
+func (s Service) Visits(by domain.Actor) (mine []Draft, err error) {
 	err = s.Guard.ViewOwn(by, func(tx domain.Tx) (err error) {
-		mine, err = stored.WithPrefix[Draft](tx, table.Drafts, domain.NodeOwner, RowID(by.User, ""))
+		mine, err = headersOutsideCases(tx, by.User, UnfiledVisit)
 		return err
 	})
-	mine = slices.DeleteFunc(mine, s.hasExpired)
-	slices.SortFunc(mine, func(a, b Draft) int { return b.At.Compare(a.At) })
-	return mine, err
+	mine = slices.DeleteFunc(mine, func(d Draft) bool { return !d.IsVisit() })
+	return stored.ZeroOnError(s.newestFirst(mine), err)
+}
+
+// headersOutsideCases drops the content of each draft as it reads it, so that only one is in memory at a time.
+func headersOutsideCases(tx domain.Tx, by domain.UserID, prefix string) (drafts []Draft, err error) {
+	err = stored.Each(tx, table.Drafts, domain.NodeOwner, RowID(by, prefix), func(_ string, d Draft) error {
+		d.Fields = nil
+		drafts = append(drafts, d)
+		return nil
+	})
+	return drafts, err
+}
+
+// newestFirst sorts drafts, and leaves out those that have expired.
+func (s Service) newestFirst(drafts []Draft) []Draft {
+	drafts = slices.DeleteFunc(drafts, s.hasExpired)
+	slices.SortFunc(drafts, func(a, b Draft) int { return b.At.Compare(a.At) })
+	return drafts
 }
 
 // Get returns what by was typing into a form; it is empty if nothing is kept. People keep drafts
@@ -211,21 +233,23 @@ func (s Service) List(ctx context.Context, by domain.Actor) (mine []Draft, err e
 		return nil, err
 	}
 	err = s.Guard.ViewOwn(by, func(tx domain.Tx) (err error) {
-		mine, err = stored.WithPrefix[Draft](tx, table.Drafts, domain.NodeOwner, RowID(by.User, ""))
-		for _, r := range rows {
-			d, failed := stored.Row[Draft](tx, table.Drafts, r[0], r[1])
-			mine, err = append(mine, d), cmp.Or(err, failed)
+		mine, err = headersOutsideCases(tx, by.User, "")
+		if err != nil {
+			return err
 		}
-		return err
+		for _, r := range rows {
+			d, err := stored.Row[Draft](tx, table.Drafts, r[0], r[1])
+			if err != nil {
+				return err
+			}
+			if d.By == by.User { // else the draft was dropped a moment ago
+				d.Fields = nil
+				mine = append(mine, d)
+			}
+		}
+		return nil
 	})
-	for i := range mine {
-		mine[i].Fields = nil
-	}
-	mine = slices.DeleteFunc(mine, func(d Draft) bool {
-		return d.By != by.User || s.hasExpired(d)
-	})
-	slices.SortFunc(mine, func(a, b Draft) int { return b.At.Compare(a.At) })
-	return mine, err
+	return stored.ZeroOnError(s.newestFirst(mine), err)
 }
 
 // Sweep removes drafts that nobody touched for thirty days. For a draft saved while the

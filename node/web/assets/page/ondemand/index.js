@@ -2,8 +2,9 @@
 // It is bundled by itself, so it may import from the folder above only modules that keep no state.
 import './length.js';
 
-export {fillCover, wasUsed} from './coverpage.js';
+export {fillCover} from './coverpage.js';
 export {keepsDraft, saveDrafts} from './drafts.js';
 export {showInbox} from './inbox.js';
 export {renew} from './parts.js';
-export {lookAfterVisits} from './visits.js';
+export {leaveGoneSession, leaveSignedOut} from './signout.js';
+export {lookAfterStorage} from './visits.js';

@@ -1,5 +1,5 @@
 // Says when a text is longer than its box takes, and holds the form back. The attribute maxlength would cut pasted text silently.
-import {create} from '../dom.js';
+import {all, create} from '../dom.js';
 
 addEventListener('input', e => {
   const box = /** @type {HTMLInputElement} */ (e.target), {max, long} = box.dataset;
@@ -16,4 +16,13 @@ addEventListener('submit', e => {
   e.preventDefault();
   e.stopImmediatePropagation();
   box.focus();
+}, true);
+
+// A file that is too large is held back too, because the node could refuse it only after a long upload.
+addEventListener('submit', e => {
+  const inputs = /** @type {HTMLInputElement[]} */ (all('[data-most]', /** @type {HTMLFormElement} */ (e.target)));
+  const tooLarge = inputs.find(input => (input.files?.[0]?.size ?? 0) > Number(input.dataset.most));
+  if (!tooLarge) return;
+  e.preventDefault();
+  all('#kabar')[0].textContent = tooLarge.dataset.large ?? '';
 }, true);
