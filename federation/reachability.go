@@ -36,6 +36,7 @@ const (
 const (
 	wayFollowsReturns byte = 1 << iota
 	wayRenewsLease
+	wayKeepsErasureHolds
 )
 
 // A Reachability is what a member states of how it is reached, and of what it does for others.
@@ -57,6 +58,9 @@ type Reachability struct {
 	// RenewsLease says that it freezes its transferred cases 14 days after its own last command in the ledger.
 	// Releases up to 1.1 count from the last event that they have received, which may be much later.
 	RenewsLease bool
+
+	// KeepsErasureHolds says that it keeps the hold on erasure that comes with a case. Releases up to 1.1 drop it.
+	KeepsErasureHolds bool
 }
 
 func (r Reachability) encode() []byte {
@@ -88,6 +92,9 @@ func (r Reachability) encode() []byte {
 	if r.RenewsLease {
 		abilities |= wayRenewsLease
 	}
+	if r.KeepsErasureHolds {
+		abilities |= wayKeepsErasureHolds
+	}
 	if abilities != 0 {
 		b = append(b, abilities)
 	}
@@ -111,6 +118,7 @@ func ParseWay(b []byte) (Reachability, error) {
 		abilities := r.Byte()
 		w.FollowsReturns = abilities&wayFollowsReturns != 0
 		w.RenewsLease = abilities&wayRenewsLease != 0
+		w.KeepsErasureHolds = abilities&wayKeepsErasureHolds != 0
 	}
 	if r.Fault || version != wayVersion || slices.ContainsFunc(w.Relays, func(code string) bool { return link.CheckID(code) != nil }) {
 		return Reachability{}, errors.New("the statement of a way is malformed")

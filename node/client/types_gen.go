@@ -893,6 +893,7 @@ type Card struct {
 	To         string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
 	Opened     time.Time `json:"opened"`
 	Changed    time.Time `json:"changed"`
+	MovedOn    bool      `json:"movedOn,omitempty"`    // The case has left the balai that it went to. to is the present one, unless that is hidden
 	NoHandover bool      `json:"noHandover,omitempty"` // Its state is handed over, but the transfer to this balai ended without a handover
 }
 
@@ -1665,6 +1666,7 @@ type Counted struct {
 	To         string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
 	Opened     time.Time `json:"opened"`
 	Changed    time.Time `json:"changed"`
+	MovedOn    bool      `json:"movedOn,omitempty"`    // The case has left the balai that it went to. to is the present one, unless that is hidden
 	NoHandover bool      `json:"noHandover,omitempty"` // Its state is handed over, but the transfer to this balai ended without a handover
 	Value      *float64  `json:"value,omitempty"`      // Hours to respond, working days of an assessment, or points of social functioning gained
 	Late       bool      `json:"late,omitempty"`       // The assessment was not completed by its deadline
@@ -3091,6 +3093,15 @@ type FreePlaces struct {
 	Day   string `json:"day,omitempty"` // When they were counted; the node sets it
 }
 
+// FurtherHold is the schema FurtherHold of the OpenAPI document.
+type FurtherHold struct {
+	Since   time.Time `json:"since"`
+	Needed  string    `json:"needed"` // Who needs the case and for what; at least 10 characters
+	Paper   string    `json:"paper"`  // Number of their letter
+	From    string    `json:"from"`
+	EndedBy string    `json:"endedBy,omitempty"`
+}
+
 // Gap is the schema Gap of the OpenAPI document.
 type Gap struct {
 	From time.Time `json:"from,omitzero"` // Absent after a revert that no backup peer has seen: it is the time of the snapshot
@@ -3503,11 +3514,14 @@ type HistorySearch struct {
 
 // Hold is the schema Hold of the OpenAPI document.
 type Hold struct {
-	Case   string    `json:"case"`
-	Since  time.Time `json:"since"`
-	By     string    `json:"by"`
-	Needed string    `json:"needed"` // Who needs the case and for what; at least 10 characters
-	Paper  string    `json:"paper"`  // Number of their letter
+	Case    string        `json:"case"`
+	Since   time.Time     `json:"since"`
+	By      string        `json:"by"`
+	Needed  string        `json:"needed"`            // Who needs the case and for what; at least 10 characters
+	Paper   string        `json:"paper"`             // Number of their letter
+	From    string        `json:"from,omitempty"`    // The balai that recorded it, if it came with the case
+	EndedBy string        `json:"endedBy,omitempty"` // A balai that has ended it for its own copy. Here it stands until you end it
+	Further []FurtherHold `json:"further,omitempty"` // The holds of other balai that stand too
 }
 
 // Holder is the schema Holder of the OpenAPI document.
@@ -5033,7 +5047,8 @@ type Moment struct {
 	Note     *Note          `json:"note,omitempty"`
 	Document *Document      `json:"document,omitempty"`
 	Consent  *Consent       `json:"consent,omitempty"`
-	Handoff  *Handoff       `json:"handoff,omitempty"`
+	Handoff  *Handoff       `json:"handoff,omitempty"` // One between two other balai has an empty box, and no page here
+	Move     *TransferMove  `json:"move,omitempty"`
 	Sheet    *SheetCard     `json:"sheet,omitempty"`
 	Care     *CareMoment    `json:"care,omitempty"`
 	Letter   *LetterCard    `json:"letter,omitempty"`
@@ -5089,6 +5104,12 @@ type MotionTerms struct {
 	EventTime  time.Time `json:"eventTime,omitzero"`   // void: the time of that event; told by the node
 	Without    []string  `json:"without,omitempty"`    // switch: balai that are gone; not signed
 	EvenIfSeen bool      `json:"evenIfSeen,omitempty"` // reassign: do not wait from when a balai with release 1.1 was last seen; not signed
+}
+
+// Move is the schema Move of the OpenAPI document.
+type Move struct {
+	Kind string    `json:"kind"` // departed and back at the sender; arrived and left at the destination. Later releases may add values
+	At   time.Time `json:"at"`
 }
 
 // MoveStageInput is the schema StageInBody of the OpenAPI document.
@@ -7332,8 +7353,9 @@ type Said struct {
 	Conditional bool              `json:"conditional,omitempty"` // For accept: there are conditions, which text names
 	Day         string            `json:"day,omitempty"`         // When the person set out or came, for depart and receive; without it: today
 	Worker      string            `json:"worker,omitempty"`      // For accept and receive: who looks after the person here. The other balai is not told
+	At          time.Time         `json:"at,omitzero"`           // For depart and receive, in place of day: the hour too. An arrival that was noted keeps its time
 	Separation  string            `json:"separation,omitempty"`  // Why an answer or a departure parts a child from their carer; kept only if it does
-	SureOfTime  bool              `json:"sureOfTime,omitempty"`  // For depart and receive: confirms a day before the previous step
+	SureOfTime  bool              `json:"sureOfTime,omitempty"`  // For depart and receive: confirms a day or a time before the previous step
 }
 
 // SaveSectionInput is the schema SectionInBody of the OpenAPI document.
@@ -7883,20 +7905,21 @@ type Stay struct {
 
 // Step is the schema Step of the OpenAPI document.
 type Step struct {
-	ID        string    `json:"id"`
-	Case      string    `json:"case"`
-	At        time.Time `json:"at"`
-	By        string    `json:"by,omitempty"`
-	Balai     string    `json:"balai"`
-	What      string    `json:"what"`
-	Stage     uint8     `json:"stage,omitempty"`
-	Words     string    `json:"words,omitempty"`
-	Handoff   string    `json:"handoff,omitempty"`
-	Other     string    `json:"other,omitempty"`
-	Written   time.Time `json:"written,omitzero"`    // When it was written down, if At is another day that somebody named
-	Clock     bool      `json:"clock,omitempty"`     // At is of a clock that was off: see whether the day is right
-	Arrived   time.Time `json:"arrived,omitzero"`    // Of a handover: when the person came, if that was recorded before it
-	Cancelled bool      `json:"cancelled,omitempty"` // A mistaken closure, or the reopening that took it back. Neither happened to the person
+	ID        string          `json:"id"`
+	Case      string          `json:"case"`
+	At        time.Time       `json:"at"`
+	By        string          `json:"by,omitempty"`
+	Balai     string          `json:"balai"`
+	What      string          `json:"what"`
+	Stage     uint8           `json:"stage,omitempty"`
+	Words     string          `json:"words,omitempty"`
+	Handoff   string          `json:"handoff,omitempty"`
+	Other     string          `json:"other,omitempty"`
+	Written   time.Time       `json:"written,omitzero"`    // When it was written down, if At is another day that somebody named
+	Clock     bool            `json:"clock,omitempty"`     // At is of a clock that was off: see whether the day is right
+	Arrived   time.Time       `json:"arrived,omitzero"`    // Of a handover: when the person came, if that was recorded before it
+	Transfer  *TransferCourse `json:"transfer,omitempty"`  // Only in a case file that travels: how the transfer of this entry went
+	Cancelled bool            `json:"cancelled,omitempty"` // A mistaken closure, or the reopening that took it back. Neither happened to the person
 }
 
 // StillHere is the schema StillHere of the OpenAPI document.
@@ -7912,6 +7935,8 @@ type Stub struct {
 	Epoch   uint64    `json:"epoch"`
 	At      time.Time `json:"at"`
 	Contact string    `json:"contact,omitempty"`
+	MovedOn bool      `json:"movedOn,omitempty"` // The case has left the balai to since
+	Now     string    `json:"now,omitempty"`     // Where it has moved on to; absent if the case is hidden or restricted here
 }
 
 // SubjectAnswer is the schema SubjectAnswer of the OpenAPI document.
@@ -8351,6 +8376,25 @@ type TracingWish struct {
 // TrainingSetting is the schema TrainingSetting of the OpenAPI document.
 type TrainingSetting struct {
 	On bool `json:"on"`
+}
+
+// TransferCourse is the schema TransferCourse of the OpenAPI document.
+type TransferCourse struct {
+	From    string    `json:"from"`
+	To      string    `json:"to"`
+	Offered time.Time `json:"offered"`
+	Stage   string    `json:"stage,omitempty"`
+	Reason  string    `json:"reason,omitempty"` // The coded reason of a refusal or a cancellation
+	Moves   []Move    `json:"moves,omitempty"`  // In the order in which they happened
+}
+
+// TransferMove is the schema TransferMove of the OpenAPI document.
+type TransferMove struct {
+	Kind    string    `json:"kind"` // departed and back at the sender; arrived and left at the destination. Later releases may add values
+	At      time.Time `json:"at"`
+	Handoff string    `json:"handoff"`
+	From    string    `json:"from"` // The sender of the transfer
+	To      string    `json:"to"`   // Its destination
 }
 
 // TravelSheet is the schema TravelSheet of the OpenAPI document.

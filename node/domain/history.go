@@ -42,6 +42,8 @@ type HistoryEntry struct {
 
 	Arrived time.Time `json:"arrived,omitzero" doc:"Of a handover: when the person came, if that was recorded before it"`
 
+	Transfer *TransferCourse `json:"transfer,omitempty" doc:"Only in a case file that travels: how the transfer of this entry went"`
+
 	Cancelled bool `json:"cancelled,omitempty" doc:"A mistaken closure, or the reopening that took it back. Neither happened to the person"`
 }
 
@@ -54,6 +56,9 @@ func (e HistoryEntry) Check() []FieldError {
 	f.NeedID("id", e.ID)
 	if e.At.IsZero() {
 		f.Addf("at", "is missing")
+	}
+	if e.Transfer != nil {
+		f.Within("transfer", e.Transfer.Check())
 	}
 	return f
 }

@@ -53,6 +53,7 @@ type Card struct {
 	Opened   time.Time `json:"opened"`
 	Changed  time.Time `json:"changed"`
 
+	MovedOn    bool `json:"movedOn,omitempty" doc:"The case has left the balai that it went to. to is the present one, unless that is hidden"`
 	NoHandover bool `json:"noHandover,omitempty" doc:"Its state is handed over, but the transfer to this balai ended without a handover"`
 }
 

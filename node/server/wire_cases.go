@@ -103,6 +103,7 @@ func (n *Node) openCaseFile() (err error) {
 	conf.CheckEditable = func(c domain.Case) error { return n.handoffs.Editable(c) }
 	conf.CheckNotArchived = func(c domain.Case) error { return n.handoffs.CheckNotArchived(c) }
 	conf.IsCustodyInDoubt = func(c domain.Case) bool { return n.handoffs.MayBeOutdated(c) }
+	conf.ResponsibleFor = func(c domain.Case) domain.BalaiCode { return n.handoffs.ResponsibleFor(c) }
 	conf.RecordReturn = func(tx domain.Tx, h domain.HandoffID) error { return n.handoffs.NoteBack(tx, h) }
 	conf.LateEntriesReceiver = func(tx domain.Tx, c domain.Case) domain.BalaiCode { return n.handoffs.Went(tx, c) }
 

@@ -76,6 +76,7 @@ func (n *Node) openHandoffs() (err error) {
 		Files:        packetFiles{f.DB},
 		Peers:        n.member,
 		HoldsNoCases: n.member.HoldsNoCases,
+		DropsHolds:   n.member.DropsHolds,
 		Releases:     n.member.SupportOf,
 		Courier:      n.peerQueue,
 		Outage:       n.outage,

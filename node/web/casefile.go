@@ -139,7 +139,7 @@ func turns(m caseload.TimelineEntry) bool {
 	if m.Step != nil {
 		return slices.Contains([]string{domain.WasReceived, domain.WentAway, domain.WentBack, domain.WasClosed, domain.WasReopened}, m.Step.What)
 	}
-	return m.Care != nil && m.Care.What == care.MomentIncident
+	return m.Move != nil || m.Care != nil && m.Care.What == care.MomentIncident
 }
 
 // LatestStory is the newest notes with the turns between them, and apart from these all else that happened.
@@ -151,6 +151,7 @@ func (f CaseFile) LatestStory() (story, rest []caseload.TimelineEntry) {
 			if notes++; notes <= FrontNotes {
 				story = append(story, m)
 			}
+		case m.IsRepeat():
 		case turns(m) && notes < FrontNotes && others < FrontNotes:
 			story, others = append(story, m), others+1
 		default:

@@ -114,3 +114,6 @@ func (v *PageRequest) goneTitle(f CaseFile) string {
 	}
 	return v.T("casefile.gone", "balai", v.SpokenBalai(f.Case.To))
 }
+
+// HasMovedOn reports whether a case that has left this balai has also left the one that it went to.
+func (f CaseFile) HasMovedOn() bool { return f.Stub != nil && f.Stub.MovedOn }

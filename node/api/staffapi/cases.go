@@ -254,7 +254,7 @@ type redateInBody struct {
 
 type timelineQuery struct {
 	Paging
-	Kind string `query:"kind" enum:"step,note,document,consent,handoff,form,care,letter,partner" doc:"One kind only"`
+	Kind string `query:"kind" enum:"step,note,document,consent,handoff,form,care,letter,partner,move" doc:"One kind only"`
 }
 
 type suspectsInBody struct {

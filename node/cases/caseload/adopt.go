@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 )
 
@@ -126,6 +127,9 @@ func (cs *Cases) Adopt(tx domain.Tx, b Bundle, a Arrival) (domain.Case, error) {
 }
 
 func (m *merger) wholeFile(b Bundle, a Arrival, fresh bool) error {
+	if err := m.holds(b.Holds, a); err != nil {
+		return err
+	}
 	switch {
 	case fresh:
 		return m.bundle(b, true)
@@ -133,6 +137,19 @@ func (m *merger) wholeFile(b Bundle, a Arrival, fresh bool) error {
 		return m.fromOtherBalai(func() error { return m.bundle(b, false) })
 	}
 	return m.fromOtherBalai(func() error { return m.referredAgain(b, a.Handoff) })
+}
+
+// holds takes the holds on erasure of a file. One that comes again renews no hold that staff here have ended.
+func (m *merger) holds(list []privacy.SentHold, a Arrival) error {
+	link, err := m.linkOf(a.Handoff)
+	if err != nil {
+		return err
+	}
+	if link.Stage == linkNone && !a.Old {
+		return privacy.TakeHoldsOfFile(m.tx, m.c.ID, m.cfg.Balai, list)
+	}
+	_, err = privacy.TakeHoldNews(m.tx, m.c.ID, m.cfg.Balai, list, m.now)
+	return err
 }
 
 // caseForBundle returns the case here that b is about: the one that left, or a new

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
@@ -29,6 +30,8 @@ type Bundle struct {
 	Retractions []revocation.Retraction `json:"retractions,omitempty"`
 
 	Succession *Succession `json:"succession,omitempty"`
+
+	Holds []privacy.SentHold `json:"holds,omitempty"` // on erasure; release 1.1 drops them
 
 	// KeepsAlert is false if the sender's program drops Case.Alert: an empty one then deletes nothing.
 	KeepsAlert bool `json:"keepsAlert,omitempty"`
@@ -141,6 +144,7 @@ func (b Bundle) Check() []domain.FieldError {
 	for i, s := range b.Steps {
 		f.Within(domain.IndexedFieldName("steps", i), s.Check())
 	}
+	f = append(f, privacy.CheckSentHolds(b.Holds)...)
 	return append(f, Addenda{
 		Notes: b.Notes, Documents: b.Documents, Consents: b.Consents, Filled: b.Filled, Care: b.Care, Letters: b.Letters,
 		Retractions: b.Retractions, Succession: b.Succession,

@@ -79,6 +79,10 @@ type Config struct {
 	// as after a restore. It must be quick. nil: never.
 	IsCustodyInDoubt func(c domain.Case) bool
 
+	// ResponsibleFor returns the balai that the ledger names for c, or "" if it names none. It must be quick and not ask
+	// the store. nil: it never does.
+	ResponsibleFor func(c domain.Case) domain.BalaiCode
+
 	// ClockIsWrong reports whether the clock is known to be wrong: a day that it gave is marked,
 	// and people correct it. It must be quick. nil: nobody knows.
 	ClockIsWrong func() bool

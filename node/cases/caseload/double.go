@@ -112,7 +112,10 @@ func (cs *Cases) cardFor(tx domain.Tx, by domain.Actor, c domain.Case) (domain.C
 			card.To = c.To
 		}
 	}
-	return card, err
+	if err != nil {
+		return card, err
+	}
+	return cs.withPresentBalai(tx, card, c)
 }
 
 // Doubles returns the cases that may be of the person of a case: those joined to it first, then

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
 )
@@ -324,20 +322,10 @@ func (cs *Cases) HandoffsOf(tx domain.Tx, id domain.CaseID) ([]referral.Handoff,
 
 // handoffsOf returns the handoffs of a case that the store has a row of.
 func handoffsOf(tx domain.Tx, id domain.CaseID) ([]referral.Handoff, error) {
-	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, id)
-	if err != nil {
-		return nil, err
+	rows, err := handoffRowsOf(tx, id)
+	var list []referral.Handoff
+	for _, row := range rows {
+		list = append(list, row.Handoff)
 	}
-	var out []referral.Handoff
-	for _, l := range links {
-		var h referral.Handoff
-		found, err := tx.Get(table.Handoffs, domain.NodeOwner, string(l.Handoff), &h)
-		if err != nil {
-			return nil, fmt.Errorf("read a handoff of case %s: %w", id, err)
-		}
-		if found {
-			out = append(out, h)
-		}
-	}
-	return out, nil
+	return list, err
 }

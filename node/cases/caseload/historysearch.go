@@ -13,7 +13,7 @@ import (
 // A HistorySearch narrows the history of a case. An entry must meet all that is given.
 type HistorySearch struct {
 	Words  string     `json:"q,omitempty" doc:"Each word must occur, also as a part of a longer one; letter case does not count"`
-	Kind   string     `json:"kind,omitempty" enum:"step,note,document,consent,handoff,form,care,letter,partner"`
+	Kind   string     `json:"kind,omitempty" enum:"step,note,document,consent,handoff,form,care,letter,partner,move"`
 	From   domain.Day `json:"from,omitempty" doc:"First day"`
 	Until  domain.Day `json:"until,omitempty" doc:"Last day"`
 	Cursor string     `json:"cursor,omitempty"`
@@ -36,6 +36,9 @@ func (q HistorySearch) check() error {
 func (q HistorySearch) matches(m TimelineEntry, zone *time.Location) bool {
 	day := domain.DayOf(m.At.In(zone))
 	if q.Kind != "" && m.Kind() != q.Kind || day < q.From || q.Until != "" && day > q.Until {
+		return false
+	}
+	if m.IsRepeat() && q.Kind == "" {
 		return false
 	}
 	if q.Words == "" {

@@ -107,5 +107,22 @@ func (m *merger) joinCopies(kind care.Kind, have, came care.Record[care.Checked]
 	case have.Balai == m.cfg.Balai && !m.comesBack():
 		return have, false
 	}
+	if ended, isNews := m.withAuthorsEnd(have, came); isNews {
+		return ended, true
+	}
 	return kind.WithEnds(have, came)
+}
+
+// withAuthorsEnd ends a stay at a third balai on the day that this third balai has entered. The copy here is still open if it
+// dates from when the person went there. It would otherwise last until they come back here.
+func (m *merger) withAuthorsEnd(have, came care.Record[care.Checked]) (_ care.Record[care.Checked], isNews bool) {
+	ours, isStay := have.Data.(care.Stay)
+	theirs, _ := came.Data.(care.Stay)
+	isOpenElsewhere := isStay && ours.Until == "" && have.Balai != m.cfg.Balai
+	isEndedByAuthor := theirs.Until != "" && came.Rewrites() > have.Rewrites()
+	if !isOpenElsewhere || !isEndedByAuthor || !m.comesBack() {
+		return have, false
+	}
+	have.Data, have.Version, have.Ends = ours.EndedAs(theirs), came.Version, came.Ends
+	return have, true
 }

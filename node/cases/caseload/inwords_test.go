@@ -50,6 +50,9 @@ var dropped = map[string]string{
 
 	"succession": "only in a merger, which waits until the successor is upgraded",
 
+	"holds":          "not every reader of the case may read one: the sender's head is asked to phone",
+	"steps.transfer": "about earlier transfers, whose own steps travel",
+
 	"care.more": "each record says itself: care.Worded",
 
 	"filled.forms.sections.fields.danger": "each sign that a rule has found says itself: Bundle.WithSigns",

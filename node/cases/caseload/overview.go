@@ -73,5 +73,9 @@ type Stub struct {
 	At      time.Time        `json:"at"`    // when it was received there, ledger time
 	Contact string           `json:"contact,omitempty"`
 
+	// These two are never stored: they come from the ledger when the case is read.
+	MovedOn bool             `json:"movedOn,omitempty" doc:"The case has left the balai to since"`
+	Now     domain.BalaiCode `json:"now,omitempty" doc:"Where it has moved on to; absent if the case is hidden or restricted here"`
+
 	NoHandover bool `json:"-"` // the transfer to this balai ended without one, so the case has never left To
 }

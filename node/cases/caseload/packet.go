@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
@@ -19,6 +20,17 @@ import (
 func (cs *Cases) Export(tx domain.Tx, r disclosure.DisclosurePermit) (Bundle, error) {
 	b, err := cs.bundle(tx, r.Case().ID)
 	return b.withoutLostDocuments(), err
+}
+
+// ForNextBalai adds to an exported case what only the balai that takes it over gets: the holds on erasure, and how its earlier
+// transfers went. The person's own copy must not have them, because a hold can tell of an investigation.
+func (b Bundle) ForNextBalai(tx domain.Tx) (_ Bundle, err error) {
+	b.Steps = slices.Clone(b.Steps)
+	if err := addCourses(tx, b.Case.ID, b.Balai, b.Steps); err != nil {
+		return b, err
+	}
+	b.Holds, _, err = privacy.HoldsToSend(tx, b.Case, b.Balai)
+	return b, err
 }
 
 // MarkOf returns the mark that the file of a case has now.

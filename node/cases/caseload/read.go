@@ -132,6 +132,9 @@ func (cs *Cases) fillOutline(tx domain.Tx, by domain.Actor, c domain.Case, o *Ov
 			return err
 		}
 		s.NoHandover = link.Stage == linkBack
+		if s.MovedOn, s.Now, err = cs.whereNow(tx, c); err != nil {
+			return err
+		}
 		o.Stub = &s
 	}
 	return nil
@@ -285,12 +288,9 @@ func (cs *Cases) SearchHistory(
 
 func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]placedEntry, error) {
 	id := c.ID
-	var out []placedEntry
+	transfers, err1 := cs.stepsAndTransfers(tx, id)
+	out := transfers.entries
 	add := func(id string, m TimelineEntry) { out = append(out, placedEntry{m, newestFirst(m.At, id)}) }
-	steps, err1 := stored.Rows[stepRow](tx, table.Steps, id)
-	for _, s := range steps {
-		add(s.ID, TimelineEntry{At: s.At, Step: &s.HistoryEntry, changed: changedNames(s)})
-	}
 	for _, n := range notes {
 		add(string(n.ID), TimelineEntry{At: n.At, Note: &n})
 	}
@@ -302,11 +302,6 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 	for _, c := range consents {
 		add(string(c.ID), TimelineEntry{At: c.At, Consent: &c})
 	}
-	handoffs, err5 := handoffsOf(tx, id)
-	for _, h := range handoffs {
-		h.Summary, h.Talk, h.Actions = nil, nil, nil
-		add(string(h.ID), TimelineEntry{At: h.Created, Handoff: &h})
-	}
 	sheets, err6 := caseforms.SheetCards(tx, id)
 	for _, s := range sheets {
 		at := s.Sheet.At
@@ -316,7 +311,7 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 		add(string(s.Sheet.ID), TimelineEntry{At: at, Sheet: &s})
 	}
 	care, err7 := careOf(tx, id)
-	for _, m := range care.Moments(cs.cfg.Zone) {
+	for _, m := range append(care.Moments(cs.cfg.Zone), transfers.bedMoments(care.Stays, cs.cfg.Zone)...) {
 		add(m.What+string(m.ID), TimelineEntry{At: m.At, Care: &m})
 	}
 	letters, err8 := signedLetters(tx, id)
@@ -330,7 +325,7 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 			add(string(o.ID)+m.Outside.Answer, m)
 		}
 	}
-	return out, errors.Join(err1, err3, err4, err5, err6, err7, err8, err9)
+	return out, errors.Join(err1, err3, err4, err6, err7, err8, err9)
 }
 
 // WhoLooked returns a page of the audit lines about a case, newest first. The

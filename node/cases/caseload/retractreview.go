@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
@@ -139,7 +140,7 @@ func (u entryUser) mayUndo(row RetractionRow) error {
 
 // isOnLegalHold is true if that cannot be read.
 func isOnLegalHold(tx domain.Tx, id domain.CaseID) bool {
-	held, err := tx.Get(table.Holds, string(id), string(id), new(struct{}))
+	held, err := privacy.IsHeld(tx, id)
 	return held || err != nil
 }
 

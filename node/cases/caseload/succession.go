@@ -38,7 +38,7 @@ func SuccessionOf(tx domain.Tx, c domain.Case) (*Succession, error) {
 	}
 	person, personErr := disclosure.Of(tx, c.ID)
 	restriction, restrictionErr := stored.Row[*privacy.Restriction](tx, table.Limits, c.ID, c.ID)
-	hold, holdErr := stored.Row[*privacy.Hold](tx, table.Holds, c.ID, c.ID)
+	hold, holdErr := privacy.FirstHold(tx, c.ID)
 	if restriction == nil && person.Restricted { // the case in which the person asked may move days later
 		restriction = &privacy.Restriction{Since: c.Changed, Why: privacy.RestrictedThere}
 	}
@@ -150,10 +150,12 @@ func (m *merger) inheritStanding(s *Succession) (err error) {
 			return err
 		}
 	}
-	if hold := s.Hold; hold != nil {
-		if err := m.addIfMissing(table.Holds, string(id), privacy.Hold{Case: id, Since: hold.Since, NewHold: hold.NewHold}); err != nil {
+	if s.Hold != nil {
+		isNew, err := privacy.InheritHold(m.tx, id, *s.Hold)
+		if err != nil {
 			return err
 		}
+		m.added = m.added || isNew
 	}
 	if s.Died == "" || m.c.Died != "" {
 		return nil

@@ -29,7 +29,9 @@ type TimelineEntry struct {
 	Note     *domain.Note         `json:"note,omitempty"`
 	Document *domain.Document     `json:"document,omitempty"`
 	Consent  *domain.Consent      `json:"consent,omitempty"`
-	Handoff  *referral.Handoff    `json:"handoff,omitempty"`
+	Handoff  *referral.Handoff    `json:"handoff,omitempty" doc:"One between two other balai has an empty box, and no page here"`
+
+	Move *TransferMove `json:"move,omitempty"`
 
 	Sheet *forms.InstanceCard `json:"sheet,omitempty"`
 
@@ -38,21 +40,30 @@ type TimelineEntry struct {
 	Letter  *letter.Card                    `json:"letter,omitempty"`  // signed here, or come with the case
 	Outside *referral.PartnerReferralMoment `json:"outside,omitempty"` // a referral to a partner that runs no node
 
-	changed []string
+	changed  []string
+	offer    *domain.HistoryEntry
+	isRepeat bool
 }
+
+// IsRepeat reports whether e is a step that another entry tells of too: an offer, or the other end's record of a handover.
+// Only a list of the steps alone shows it.
+func (e TimelineEntry) IsRepeat() bool { return e.isRepeat }
+
+// Offer returns the step by which a Handoff was offered. It is nil if the file lacks that step.
+func (e TimelineEntry) Offer() *domain.HistoryEntry { return e.offer }
 
 // Changed names what the edit of a Step was about, as the file calls it: "Kebutuhan", "Penanggung jawab".
 // It is empty if that is not known.
 func (e TimelineEntry) Changed() []string { return e.changed }
 
 // TimelineKinds are what a timeline may be narrowed to.
-var TimelineKinds = []string{"step", "note", "document", "consent", "handoff", "form", "care", "letter", "partner"}
+var TimelineKinds = []string{"step", "note", "document", "consent", "handoff", "form", "care", "letter", "partner", "move"}
 
 // Kind returns which of TimelineKinds e is.
 func (e TimelineEntry) Kind() string {
 	for i, there := range []bool{
 		e.Step != nil, e.Note != nil, e.Document != nil, e.Consent != nil, e.Handoff != nil, e.Sheet != nil, e.Care != nil, e.Letter != nil,
-		e.Outside != nil,
+		e.Outside != nil, e.Move != nil,
 	} {
 		if there {
 			return TimelineKinds[i]

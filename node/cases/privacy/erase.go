@@ -143,7 +143,7 @@ func (p *Service) casesWith(r *domain.GuardedTx, by domain.Actor, id domain.Case
 		}
 		if h, held, err := holdOf(r, one.ID); err != nil {
 			return nil, err
-		} else if held && !access.ReadsReasons(by, one) {
+		} else if held && h.reasonFor(by, one) == (NewHold{}) {
 			return nil, domain.Conflict.Because("case %s is still needed", one.Number)
 		} else if held {
 			return nil, domain.Conflict.Because("case %s is still needed, by letter %s: %s", one.Number, h.Paper, h.Needed)

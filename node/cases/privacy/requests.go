@@ -124,12 +124,24 @@ func (n NewRestriction) Check() []domain.FieldError {
 }
 
 // A Hold keeps a case from being erased: a court or another authority needs it.
-// Nothing else changes by it; the case can be handed on and copied.
+// Nothing else changes by it; the case can be handed on and copied, and the hold goes with it.
 type Hold struct {
 	Case  domain.CaseID `json:"case"`
 	Since time.Time     `json:"since"`
 	By    domain.UserID `json:"by"`
 	NewHold
+
+	From    domain.BalaiCode `json:"from,omitempty" doc:"The balai that recorded it, if it came with the case"`
+	EndedBy domain.BalaiCode `json:"endedBy,omitempty" doc:"A balai that has ended it for its own copy. Here it stands until you end it"`
+	Further []FurtherHold    `json:"further,omitempty" doc:"The holds of other balai that stand too"`
+}
+
+// A FurtherHold is one more hold on a case, which came from another balai.
+type FurtherHold struct {
+	Since time.Time `json:"since"`
+	NewHold
+	From    domain.BalaiCode `json:"from"`
+	EndedBy domain.BalaiCode `json:"endedBy,omitempty"`
 }
 
 // NewHold says who needs a case.

@@ -330,7 +330,9 @@ func TestCareInTheTimeline(t *testing.T) {
 		}
 	}
 	slices.Sort(got)
-	want := []string{"civil direkam", "conference ", "ended reunifikasi", "incident sakit", "plan ", "provision diminta", "service K1", "stay ", "visit telepon"}
+	want := []string{
+		"civil direkam", "conference ", "ended reunifikasi", "incident sakit", "plan ", "provision diminta", "service K1", "visit telepon",
+	}
 	if !slices.Equal(got, want) {
 		t.Errorf("the timeline holds %q, want %q", got, want)
 	}

@@ -36,7 +36,7 @@ const (
 )
 
 // Moments returns the entries of c for the timeline. What was written later than it happened
-// stands at the day it happened, in zone.
+// stands at the day it happened, in zone. The beds are left to package caseload, which places them among the person's moves.
 func (c Care) Moments(zone *time.Location) []Moment {
 	m := careMoments{zone: zone}
 	for _, r := range c.Services {
@@ -57,22 +57,6 @@ func (c Care) Moments(zone *time.Location) []Moment {
 				By:    r.Data.ApprovedBy,
 				Balai: r.Balai,
 				At:    r.Data.Approved,
-			})
-		}
-	}
-	for _, r := range c.Stays {
-		addMoment(&m, r, r.Data.From, MomentStay, "", r.Data.Place)
-		if r.Data.Until != "" {
-			m.list = append(m.list, Moment{
-				ID:    r.ID,
-				What:  MomentLeft,
-				State: r.Data.Left,
-				Words: r.Data.Place,
-				By:    r.By,
-				Balai: r.Balai,
-				At:    r.Data.Until.In(zone),
-
-				Written: r.Written,
 			})
 		}
 	}

@@ -110,7 +110,9 @@ func (s GroupStep) Check(phase Phase) []domain.FieldError {
 // WithShared fills the empty fields of in from what was said for the whole group, as far as that goes with act.
 func (in StepInput) WithShared(all StepInput, act string) StepInput {
 	in.Text = cmp.Or(in.Text, all.Text)
-	in.Day = cmp.Or(in.Day, all.Day)
+	if in.Day == "" && in.At.IsZero() {
+		in.Day, in.At = all.Day, all.At
+	}
 	in.SureOfTime = in.SureOfTime || all.SureOfTime
 	in.Separation = cmp.Or(in.Separation, all.Separation)
 	if len(all.Form) > 0 {

@@ -116,8 +116,10 @@ type Handoff struct {
 	SetOut   time.Time `json:"-"` // the departure, as Stored has it
 	OwnSheet bool      `json:"-"` // it is never printed with others; not in lists
 
+	SetOutBefore  time.Time `json:"-"` // the last departure after which the person was back
+	FileHasLeft   bool      `json:"-"` // the copy of the case here is read-only, because another balai has the case; not in lists
 	ArrivedBefore time.Time `json:"-"` // of an offer after a lapse: the arrival under the lapsed transfer; not in lists
-	CaseMovedOn   bool      `json:"-"` // after the end: the case was referred again, or closed at the sender; not in lists
+	CaseMovedOn   bool      `json:"-"` // after the end: the case was referred again, or closed; not in lists
 	Unsettled     bool      `json:"-"` // after the end: the sender still has to learn where the person is; not in lists
 
 	Proposal *Draft `json:"-"` // the step that somebody of this balai has prepared for the head, or nil; not in lists
@@ -132,6 +134,12 @@ const (
 	Theirs = "theirs"
 	Nobody = "" // it has ended
 )
+
+// MayGoOn reports whether h brought somebody here who can be sent back or on.
+func (h Handoff) MayGoOn() bool {
+	isReceivedHere := h.Box == In && h.Stage == "received"
+	return isReceivedHere && !h.CaseMovedOn
+}
 
 // Turn says which side has to do the next thing in an open handoff, by its stage and the recorded moves. It does not
 // know of a death, a withdrawn consent or a step that is still being sent. The node's own pages and tasks do.
@@ -295,7 +303,20 @@ type Period struct {
 // Shown returns the handoff of s with its departure.
 func (s Stored) Shown() Handoff {
 	s.SetOut = s.Departed
+	if len(s.Trips) > 0 {
+		s.SetOutBefore = s.DepartureOf(s.Trips[len(s.Trips)-1])
+	}
 	return s.Handoff
+}
+
+// DepartureOf returns when one of the Trips began. It is zero if no departure was recorded before the arrival or the return.
+func (s Stored) DepartureOf(trip Period) time.Time {
+	beginsTogether := func(stay Period) bool { return stay.From.Equal(trip.From) }
+	beginsWithArrival := trip.From.Equal(s.Arrived) || slices.ContainsFunc(s.Stays, beginsTogether)
+	if beginsWithArrival || !trip.From.Before(trip.Until) {
+		return time.Time{}
+	}
+	return trip.From
 }
 
 // ArrivedWithoutDeparture reports whether the destination says that the person has come, while the transfer is open

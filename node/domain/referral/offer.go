@@ -198,8 +198,10 @@ type StepInput struct {
 	Day         domain.Day        `json:"day,omitempty" doc:"When the person set out or came, for depart and receive; without it: today"`
 	Worker      domain.UserID     `json:"worker,omitempty" doc:"For accept and receive: who looks after the person here. The other balai is not told"`
 
+	At time.Time `json:"at,omitzero" doc:"For depart and receive, in place of day: the hour too. An arrival that was noted keeps its time"`
+
 	Separation string `json:"separation,omitempty" doc:"Why an answer or a departure parts a child from their carer; kept only if it does"`
-	SureOfTime bool   `json:"sureOfTime,omitempty" doc:"For depart and receive: confirms a day before the previous step"`
+	SureOfTime bool   `json:"sureOfTime,omitempty" doc:"For depart and receive: confirms a day or a time before the previous step"`
 }
 
 // RecordFields are the fields of the handover record (form F8). The first
@@ -271,8 +273,15 @@ func (in StepInput) Check(act string, h Handoff) []domain.FieldError {
 	if f.Day("day", in.Day); in.Day != "" && act != "depart" && act != "receive" {
 		f.Addf("day", "does not go with %s", act)
 	}
+	in.checkTime(&f, act)
 	in.checkRecord(&f, act, h.Residential)
 	return f
+}
+
+func (in StepInput) checkTime(f *domain.Checker, act string) {
+	if !in.At.IsZero() && act != "depart" && act != "receive" {
+		f.Addf("at", "does not go with %s", act)
+	}
 }
 
 // checkRecord checks the handover record.

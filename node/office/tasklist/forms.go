@@ -79,9 +79,14 @@ func formOf(f candidate, by domain.Actor) string {
 
 // pagesOfNotices are addresses in which * stands for Notice.About.
 var pagesOfNotices = map[string]string{
-	access.NoticeIncident:    "/privasi/insiden/*",
-	access.NoticeErasure:     "/privasi/hapus/*",
-	access.NoticeUnsent:      "/privasi/hapus/*",
+	access.NoticeIncident: "/privasi/insiden/*",
+	access.NoticeErasure:  "/privasi/hapus/*",
+	access.NoticeUnsent:   "/privasi/hapus/*",
+
+	access.NoticeHoldUntold:    "/kasus/*/privasi",
+	access.NoticeHoldEndUntold: "/kasus/*/privasi",
+	access.NoticeHoldEnded:     "/kasus/*/privasi",
+
 	access.NoticeClosed:      "*",
 	access.NoticeOverruled:   "*",
 	access.NoticeFreed:       "/pertanyaan/*",

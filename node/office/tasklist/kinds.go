@@ -282,6 +282,11 @@ var kinds = map[string]Kind{
 	TasksPassed:                toActOn,
 	NoDoseGiver:                {Harm: HarmSafety},
 
+	// Holds on erasure.
+	ToKnow + access.NoticeHoldUntold:    toOversee,
+	ToKnow + access.NoticeHoldEndUntold: toOversee,
+	ToKnow + access.NoticeHoldEnded:     toOversee,
+
 	// Notices.
 	ToKnow + access.NoticeGlass:       toOversee,
 	ToKnow + access.NoticeMisused:     toOversee,

@@ -33,6 +33,11 @@ const (
 
 	NoticeUnsent = "erased unsent" // an erasure destroyed what a balai was still owed; About: the erasure, By: those balai
 
+	// Of a hold on erasure. About is the case, and By the code of the other balai.
+	NoticeHoldUntold    = "hold untold"     // the node of that balai has not taken the hold, so somebody must phone
+	NoticeHoldEndUntold = "hold end untold" // nor its end
+	NoticeHoldEnded     = "hold ended"      // that balai has ended a hold that came here with the case
+
 	NoticeOldCopy = "old copy" // the last good backup is kept beyond its term, because the database is damaged
 
 	NoticeMerger     = "merger"      // this balai merges into another, or another into it; By: the name of the merged one
@@ -140,6 +145,11 @@ func (a account) answersForPrivacy() bool { return answersForPrivacy(a.Roles) }
 // AnswerableForPrivacy returns the open accounts of the heads and the data protection officers.
 func AnswerableForPrivacy(tx domain.Tx) ([]domain.UserID, error) {
 	return activeAccounts(tx, account.answersForPrivacy)
+}
+
+// Heads returns the open accounts of the heads of the balai.
+func Heads(tx domain.Tx) ([]domain.UserID, error) {
+	return activeAccounts(tx, func(row account) bool { return slices.Contains(row.Roles, domain.Head) })
 }
 
 // TellWatchers gives a notice to the lead of a case, the supervisors of its unit, and those who answer for privacy.

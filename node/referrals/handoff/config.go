@@ -144,6 +144,8 @@ type Config struct {
 	// Releases says which balai must get no case data, because their version of this program is too old or unknown.
 	// If it is nil, no balai is excluded.
 	Releases peer.SupportFunc
+	// DropsHolds reports whether a balai is known to run a release that drops the hold on erasure of a case. It may be nil.
+	DropsHolds func(domain.BalaiCode) bool
 	// Preconnect starts to dial another balai, so that a later download begins sooner. It must not block, and may be nil.
 	Preconnect func(domain.BalaiCode)
 	// Relayed reports whether connections to a balai go through a third node. If it is nil, all connections count as direct.

@@ -42,6 +42,15 @@ func (svc *Service) Editable(c domain.Case) error {
 	return svc.checkLease()
 }
 
+// ResponsibleFor returns the balai that the ledger here names for c. It is "" if the case never left, or the ledger cannot be read.
+func (svc *Service) ResponsibleFor(c domain.Case) domain.BalaiCode {
+	owner, err := svc.replica.OwnerOf(c.Handle)
+	if err != nil {
+		return ""
+	}
+	return owner
+}
+
 var errLedgerUnreadable = domain.Frozen.Because("the ledger cannot be read here; write an addendum, which follows the case")
 
 // checkLease returns Frozen if the officers may be able to reassign this balai's cases without this node knowing it.

@@ -103,6 +103,9 @@ func (svc *Service) exportForSuccessor(
 		return b, err
 	}
 	offer.stamp = b.Mark()
+	if b, err = b.ForNextBalai(tx); err != nil {
+		return b, err
+	}
 	b, offer.danger, err = withDangerSigns(tx, b)
 	return b, err
 }

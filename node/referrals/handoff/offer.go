@@ -164,6 +164,9 @@ func (svc *Service) exportForOffer(
 	}
 	// The version must be that of the stored case, so it is taken before withDangerSigns adds to the exported copy.
 	offer.stamp = bundle.Mark()
+	if bundle, err = bundle.ForNextBalai(tx); err != nil {
+		return caseload.Bundle{}, err
+	}
 	bundle, offer.danger, err = withDangerSigns(tx, bundle)
 	return bundle, err
 }

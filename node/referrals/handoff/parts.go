@@ -118,7 +118,7 @@ func (svc *Service) connect() {
 	})
 	svc.protective = protective.New(protective.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Courier: cfg.Courier, Poll: cfg.Poll, Records: svc.records, Replica: svc.replica,
-		Disclosure: svc.disclosure, Changes: svc.changes, Steps: svc.steps,
+		Disclosure: svc.disclosure, Changes: svc.changes, Steps: svc.steps, DropsHolds: cfg.DropsHolds, Notify: cfg.Notify,
 	})
 	svc.holders = holders.New(holders.Config{
 		Base: cfg.Base, Ledger: cfg.Ledger, Records: svc.records, Replica: svc.replica, Documents: svc.documents,

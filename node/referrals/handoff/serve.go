@@ -276,6 +276,9 @@ func (svc *Service) exportCopy(tx domain.Tx, handle string, to domain.BalaiCode)
 	if err != nil {
 		return caseload.Bundle{}, err
 	}
+	if bundle, err = bundle.ForNextBalai(tx); err != nil {
+		return caseload.Bundle{}, err
+	}
 	bundle, err = bundle.WithProtectionAsSent(tx)
 	if err != nil {
 		return caseload.Bundle{}, err

@@ -112,6 +112,7 @@ type Tuning struct {
 	Behind         uint64             // ledger entries that may be missing before the node reports it; 0: the default
 	LedgerVersion  uint16             // with which a new federation begins; 0: ledger.Initial
 	HidesLeaseFlag bool               // gossip does not say that the node renews its lease, so the others take it for release 1.1
+	HidesHoldFlag  bool               // likewise, that it keeps the holds on erasure of other balai
 	System         System
 	Network        link.Network // on which the node dials and listens
 

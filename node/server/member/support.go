@@ -20,6 +20,20 @@ func (m *Member) SupportOf(code domain.BalaiCode) peer.Support {
 	return c.supportOf(code)
 }
 
+// DropsHolds reports whether a member's statement lacks the flag that it keeps holds on erasure. It is false without a statement.
+func (m *Member) DropsHolds(code domain.BalaiCode) bool {
+	c := m.Connection()
+	if c == nil {
+		return false
+	}
+	gossip := c.gossip.Load()
+	if gossip == nil {
+		return false
+	}
+	way, isStated := gossip.ReachabilityOf(string(code))
+	return isStated && !way.KeepsErasureHolds
+}
+
 func (rt *FederationRuntime) supportOf(code domain.BalaiCode) peer.Support {
 	gossip := rt.gossip.Load()
 	if gossip == nil {

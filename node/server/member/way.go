@@ -108,6 +108,7 @@ func (rt *FederationRuntime) stateWay(gossip *federation.Gossip) {
 	way.FollowsReturns = true
 	way.KeepsHolders = true
 	way.RenewsLease = !rt.cfg.Tuning.HidesLeaseFlag
+	way.KeepsErasureHolds = !rt.cfg.Tuning.HidesHoldFlag
 	way.PartTime = rt.deps.ServerPlan().IsPartTime()
 	if err := gossip.PublishReachability(way); err != nil {
 		rt.log.Error("the others are not told how this node is reached", "err", err)

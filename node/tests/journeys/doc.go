@@ -16,6 +16,8 @@
 // Some also get a second journey, a new offer, a restore of either balai, or a decision of the federation's officers. Every
 // run ends with late events of the ledger: read receipts, and the forgetting of ended transfers.
 //
+// history_test.go takes one resident round three balai over several days, and compares her history with the steps that were played.
+//
 //	go test ./node/tests/journeys -run TestOnlyARecordedMoveChangesWhereAPersonIs             the short orders
 //	go test ./node/tests/journeys -run TestOnlyARecordedMoveChangesWhereAPersonIs -length 6   as make prove-journeys
 //	go test ./node/tests/journeys -run TestOnlyARecordedMoveChangesWhereAPersonIs -order 'departs cancel agree'

@@ -5,6 +5,8 @@ const (
 	aboutThisBalai = "it is about the work and the staff of this balai"
 	aboutOthers    = "it tells of other cases of this balai"
 	notApproved    = "nobody has approved it yet"
+
+	endsAtEachBalai = "the next balai gets a copy of a hold that stands, and ends it by itself"
 )
 
 // The file of a case. A comment says what the id of a row is, unless the row has its own.
@@ -53,7 +55,8 @@ var (
 	Requests     = ofCase("requests", "privacy.SubjectRequest", aboutThisBalai, aboutCase, revokesNothing)
 	Limits       = ofCase("limits", "privacy.Restriction", "a restricted case does not leave", aboutPerson, revokes(Restriction)) // CaseID
 	Deaths       = ofCase("deaths", "caseload.deathRow", aboutThisBalai, aboutPerson, revokesNothing)                             // CaseID
-	Holds        = ofCase("holds", "privacy.Hold", aboutThisBalai, aboutCase, revokesNothing)                                     // CaseID
+	// CaseID for the hold of this balai, and "others" for the rest.
+	Holds = ofCase("holds", "privacy.holdRow, privacy.otherHolds", endsAtEachBalai, aboutCase, revokesNothing)
 	// That of the line in Audit, for an empty row; or "l", the month and the UserID of a reader of lists.
 	AuditByCase = ofCase("audit by case", "access.listReads", aboutThisBalai, aboutCase, revokesNothing)
 	Inquiries   = ofCase("inquiries", "directory.Inquiry", aboutThisBalai, aboutCase, revokesNothing)

@@ -85,6 +85,7 @@ const (
 	FileHere       File = "here"
 	FileLost       File = "lost"
 	FileNotTaken   File = "not-taken"
+	FileMovedOn    File = "moved-on" // to a further balai
 )
 
 func fileOf(h referral.Handoff) File {
@@ -121,6 +122,8 @@ func fileAtDestination(h referral.Handoff) File {
 		return FileSummary
 	case isCopyGivenUp(h) && h.Stage != "received":
 		return FileNotTaken
+	case h.FileHasLeft && h.Stage == "received":
+		return FileMovedOn
 	case h.Packet == "lost":
 		return FileLost
 	case journey.AwaitsCaseFile(h):

@@ -61,9 +61,15 @@ func stepsOf(h referral.Handoff, place journey.Place) (steps []Step, current int
 func transferSteps(h referral.Handoff, place journey.Place) (steps []Step) {
 	isReceived := h.Stage == "received"
 	hasArrived := !h.Arrived.IsZero() && place != journey.Disputed
-	travels := !h.Merger && (h.Residential || journey.HasDeparture(h))
+	departure := Step{StepDeparture, journey.HasDeparture(h), h.SetOut}
+	// After a return, an open transfer awaits a new departure. One that has ended keeps the departure that was recorded.
+	keepsEarlierDeparture := !departure.Done && !h.SetOutBefore.IsZero() && (journey.HasEnded(h) || hasArrived)
+	if keepsEarlierDeparture {
+		departure.Done, departure.At = true, h.SetOutBefore
+	}
+	travels := !h.Merger && (h.Residential || departure.Done)
 	if travels {
-		steps = append(steps, Step{StepDeparture, journey.HasDeparture(h), h.SetOut})
+		steps = append(steps, departure)
 	}
 	if travels || hasArrived && !isReceived {
 		steps = append(steps, Step{StepArrival, hasArrived || isReceived, h.Arrived})

@@ -98,11 +98,20 @@ func (v *pageRequest) journey(f web.CaseFile) []referralparts.RouteStop {
 	case domain.OnOffer:
 		return append(stops, here, stopAt(ui.Later, v.BalaiName(offeredTo), v.T("front.offered")))
 	case domain.HandedOver:
-		return append(stops, left, stopAt(ui.Now, v.BalaiName(c.To), ""))
+		return slices.Concat(stops, []referralparts.RouteStop{left}, v.stopsElsewhere(f))
 	case domain.Closed:
 		return append(stops, left)
 	}
 	return append(stops, here)
+}
+
+// stopsElsewhere are the balai that a case went to from here, and the one that has it now.
+func (v *pageRequest) stopsElsewhere(f web.CaseFile) []referralparts.RouteStop {
+	if !f.HasMovedOn() {
+		return []referralparts.RouteStop{stopAt(ui.Now, v.BalaiName(f.Case.To), "")}
+	}
+	now := cmp.Or(v.BalaiName(f.Stub.Now), v.T("casefile.movedon"))
+	return []referralparts.RouteStop{stopAt(ui.Done, v.BalaiName(f.Case.To), ""), stopAt(ui.Now, now, "")}
 }
 
 // readerOptions are the colleagues whom a note may be for.

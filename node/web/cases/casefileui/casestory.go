@@ -80,13 +80,12 @@ func (v *pageRequest) storyEventOf(f web.CaseFile, m caseload.TimelineEntry) (e 
 		e.title, e.who = v.T("story.document", "title", m.Document.Title), v.Author(m.Document.By, m.Document.Balai, m.At)
 		e.href = v.CasePath("dokumen", string(m.Document.ID))
 	case m.Consent != nil:
-		e.title, e.who = v.T("story.consent"), v.Author(m.Consent.By, m.Consent.Balai, m.At)
+		e.title, e.who = v.consentTitle(*m.Consent), v.Author(m.Consent.By, m.Consent.Balai, m.At)
 		e.text = consentparts.Words(v.PageRequest, v.Partners, *m.Consent)
 	case m.Handoff != nil:
-		h := m.Handoff
-		e.title = v.T("story.handoff."+string(h.Kind), "from", v.SpokenBalai(h.From), "to", v.SpokenBalai(h.To))
-		e.text = i18n.Dotted(v.T("handoff.stage."+h.StageInFull()), i18n.Reason(v.Ctx, h.Reason))
-		e.href = "/rujukan/" + string(h.ID)
+		e = v.handoffEvent(*m.Handoff, m.Offer())
+	case m.Move != nil:
+		e = v.moveEvent(*m.Move)
 	case m.Sheet != nil:
 		e.title, e.who = m.Sheet.Title.In(v.Lang), v.Author(m.Sheet.Sheet.By, m.Sheet.Sheet.Balai, m.Sheet.Sheet.At)
 		e.href = v.CasePath("formulir", string(m.Sheet.Sheet.ID))
@@ -101,6 +100,34 @@ func (v *pageRequest) storyEventOf(f web.CaseFile, m caseload.TimelineEntry) (e 
 		e.text = i18n.Dotted(v.Code("care."+careLists[m.Care.What], m.Care.State), m.Care.Words)
 	}
 	return e
+}
+
+func (v *pageRequest) consentTitle(c domain.Consent) string {
+	if c.Refused {
+		return v.T("story.consent.refused")
+	}
+	return v.T("story.consent")
+}
+
+// handoffEvent links only to a handoff that this balai took part in. offer may be nil.
+func (v *pageRequest) handoffEvent(h referral.Handoff, offer *domain.HistoryEntry) storyEvent {
+	e := storyEvent{title: v.T("story.handoff."+string(h.Kind), "from", v.SpokenBalai(h.From), "to", v.SpokenBalai(h.To))}
+	e.text = i18n.Dotted(v.Code("handoff.stage", h.StageInFull()), i18n.Reason(v.Ctx, h.Reason))
+	if h.Box != "" {
+		e.href = "/rujukan/" + string(h.ID)
+	}
+	if offer != nil {
+		e.who = v.Author(offer.By, offer.Balai, offer.At)
+	}
+	return e
+}
+
+func (v *pageRequest) moveEvent(m caseload.TransferMove) storyEvent {
+	id := "story.move." + string(m.Kind)
+	if !v.HasText(id) { // a move of a later release
+		id = "story.move.other"
+	}
+	return storyEvent{title: v.T(id, "from", v.SpokenBalai(m.From), "to", v.SpokenBalai(m.To)), who: i18n.Time(v.Ctx, m.At)}
 }
 
 // careLists are the lists from which the state of a moment of care is a word.

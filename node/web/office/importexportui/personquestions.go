@@ -67,5 +67,5 @@ func (v *pageRequest) caseState(c domain.Card) string {
 	case c.State == domain.Open:
 		return ""
 	}
-	return i18n.Dotted(caseparts.StateWord(v.PageRequest, c), v.TOf("find.to", "balai", v.SpokenBalai(c.To)))
+	return i18n.Dotted(caseparts.StateWord(v.PageRequest, c), caseparts.WhereWords(v.PageRequest, c))
 }

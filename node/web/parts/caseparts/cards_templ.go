@@ -131,7 +131,7 @@ func StateTag(v *web.PageRequest, c domain.Card) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Soft(v.TOf("find.to", "balai", v.SpokenBalai(c.To))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Soft(WhereWords(v, c)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

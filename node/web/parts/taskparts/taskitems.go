@@ -138,6 +138,9 @@ func TaskDetail(v *web.PageRequest, dir *directory.Directory, e tasklist.TaskIte
 	if detail := dangerDetail(v, dir, e); detail != "" {
 		return detail
 	}
+	if detail := holdDetail(v, dir, e); detail != "" {
+		return detail
+	}
 	detail := e.Words
 	switch {
 	case e.Secret && e.Name != "": // whoever reads this gives the case a worker, and needs no grant

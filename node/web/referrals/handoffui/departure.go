@@ -133,12 +133,23 @@ func (v *pageRequest) followDepartureButton() {
 	}
 }
 
+// fillDepartureTime proposes the planned hour only for a change of the plan. It would otherwise be recorded as the hour of
+// the departure without anybody having said so.
 func (v *pageRequest) fillDepartureTime(f *ui.Form, planned time.Time) {
 	if !planned.IsZero() {
-		f.Set("clock", planned.In(v.Zone).Format("15.04"))
+		if v.Part("langkah") == planSlug {
+			f.Set("clock", planned.In(v.Zone).Format("15.04"))
+		}
 		f.SetDate("day", string(max(v.DayOf(planned), v.Today()))) // changing the escort must not move the day
 	}
 	f.SetDate("day", string(v.Today()))
+}
+
+// keepPlannedHour lets a plan be changed without typing its hour again.
+func (v *pageRequest) keepPlannedHour(f *ui.Form, h referral.Handoff) {
+	if f.Trim("clock") == "" && !h.Planned.IsZero() {
+		f.Values.Set("clock", h.Planned.In(v.Zone).Format("15.04"))
+	}
 }
 
 // planText keeps only what differs from the case, so that the departure shows the belongings of its own day.
@@ -156,6 +167,7 @@ func (v *pageRequest) planText(f *ui.Form, h referral.Handoff, vehicle string) (
 func (v *pageRequest) planJourney(h referral.Handoff) error {
 	f, path := v.stepForm(h, departSlug), "/rujukan/"+string(h.ID)
 	f.SetDate("day", f.Date("when"))
+	v.keepPlannedHour(f, h)
 	v.resolveNone(f, "form.belongings", nothingBrought)
 	if f.Bad() {
 		return v.showDeparture(f, h)

@@ -163,7 +163,7 @@ func (v *pageRequest) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, p
 			v.questionRefusal(f, prefix)
 		case page == referral.PhaseDeparture:
 			v.resolveNone(f, prefix+"form.belongings", nothingBrought)
-			v.questionDepartureDay(f, h)
+			v.questionDepartureTime(f, h)
 		case page == referral.PhaseArrival && h.Awaits(page):
 			v.resolveReceipt(f, prefix, h)
 			v.questionHandoverTime(f, h)
@@ -207,7 +207,7 @@ func (v *pageRequest) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase r
 
 // sharedFields are the fields that are typed once, by the field of a person's fault.
 var sharedFields = map[string]string{
-	"reason": "reason", "expected": "expected", "worker": "worker", "day": "day", "when": "day", "text": "text",
+	"reason": "reason", "expected": "expected", "worker": "worker", "day": "day", "when": "day", "at": "day", "text": "text",
 	"escort": "form.handedBy", "form.handedBy": "form.handedBy", "form.time": "clock", "form.place": "form.place",
 	"form.receivedBy": "form.receivedBy", "form.witness": "form.witness",
 	"form.belongings": "form.belongings", fieldSureOfTime: fieldSureOfTime,

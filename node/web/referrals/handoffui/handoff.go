@@ -151,7 +151,7 @@ func (v *pageRequest) showStep(f *ui.Form, h referral.Handoff, s stepLink) error
 		v.fillRecord(f, h)
 	}
 	show := func(f *ui.Form) error { return v.showAboutHandoff(f, h, s.Slug, stepBody(v, f, h, s)) }
-	fields := map[string]string{"form.time": "clock", "separation": separationName(s.Slug)}
+	fields := map[string]string{"form.time": "clock", "at": "day", "separation": separationName(s.Slug)}
 	if answer := answerOf[s.Slug]; answer != "" {
 		fields["text"] = answerTexts[answer]
 		f.Set(fields["text"], f.Value("text"))
@@ -180,7 +180,7 @@ func (v *pageRequest) readStep(f *ui.Form, s stepLink) referral.StepInput {
 		v.setRecordTime(f)
 	}
 	if s.Act == "receive" || s.Act == "depart" {
-		in.Day = domain.Day(f.Date("day"))
+		in.Day, in.At = domain.Day(f.Date("day")), v.typedTime(f, "day")
 		in.Form, in.SureOfTime = recordOf(f), isSureOfTime(f)
 	}
 	return in
@@ -219,7 +219,7 @@ func (v *pageRequest) checkStep(f *ui.Form, h referral.Handoff, s stepLink) erro
 		return v.checkHandover(f, h, s)
 	case "depart":
 		v.resolveNone(f, "form.belongings", nothingBrought)
-		v.questionDepartureDay(f, h)
+		v.questionDepartureTime(f, h)
 		return domain.JoinFieldErrors(f.FieldErrors...)
 	}
 	return nil

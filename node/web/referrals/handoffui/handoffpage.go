@@ -272,8 +272,7 @@ func (v *pageRequest) noteLinks(h handoffView) (links []ui.NavItem) {
 }
 
 func (v *pageRequest) onwardLinks(h handoffView) []ui.NavItem {
-	isReceivedHere := h.Box == referral.In && h.Stage == "received" && h.Case != ""
-	if !isReceivedHere || !v.May(domain.PrepareAnswer) {
+	if !h.MayGoOn() || h.Case == "" || !v.May(domain.PrepareAnswer) {
 		return nil
 	}
 	return []ui.NavItem{

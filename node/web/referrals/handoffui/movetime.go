@@ -35,9 +35,22 @@ func (v *pageRequest) questionHandoverTime(f *ui.Form, h referral.Handoff) {
 	v.questionArrivalTime(f, "day", h)
 }
 
-// questionDepartureDay is questionArrivalTime for a departure, which has only a day.
-func (v *pageRequest) questionDepartureDay(f *ui.Form, h referral.Handoff) {
-	v.questionMove(f, h, journey.MoveTime{Day: domain.Day(f.Date("day"))})
+// questionDepartureTime is questionHandoverTime for a departure, whose hour may be left out. A group's form
+// also plans, and then keeps the planned hour if none is typed.
+func (v *pageRequest) questionDepartureTime(f *ui.Form, h referral.Handoff) {
+	move := journey.MoveTime{Day: domain.Day(f.Date("day"))}
+	if isPlan := f.Value("jadwal") == "1"; isPlan {
+		v.keepPlannedHour(f, h)
+	} else {
+		move.At = v.typedTime(f, "day")
+		switch {
+		case move.At.IsZero() && f.Trim("clock") != "":
+			addFaultOnce(f, "clock", v.T("departure.clock.unreadable"))
+		case v.DayOf(move.At) == v.Today() && journey.IsInFuture(move.At, v.Now()):
+			addFaultOnce(f, "clock", v.T("move.future"))
+		}
+	}
+	v.questionMove(f, h, move)
 }
 
 func isSureOfTime(f *ui.Form) bool { return f.Value(fieldSureOfTime) != "" }

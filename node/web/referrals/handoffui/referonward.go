@@ -60,8 +60,7 @@ func (v *pageRequest) fillOnward(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	wasReceivedHere := h.Box == referral.In && h.Stage == "received"
-	if !wasReceivedHere || h.Case != v.CaseID() {
+	if !h.MayGoOn() || h.Case != v.CaseID() {
 		return domain.Conflict.Because("only somebody who was received here can be sent back or on")
 	}
 	direction := directionOf(v.Query(directionField))

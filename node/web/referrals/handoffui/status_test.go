@@ -150,6 +150,8 @@ var examples = []example{
 	ex("a merger", accepted, func(h *referral.Handoff) { h.Merger, h.Residential, h.NoDeparture = true, false, false }),
 	ex("a stage of a later release", atStage("paused")),
 	ex("handed over", departed, arrived, endedAs("received")),
+	ex("handed over, and sent on since", departed, arrived, endedAs("received"),
+		only(referral.In, func(h *referral.Handoff) { h.CaseMovedOn, h.FileHasLeft = true, true })),
 	ex("handed over without a departure, and the paper differs", accepted, endedAs("received"), func(h *referral.Handoff) {
 		h.Unreconciled, h.MayNote = hoursAgo(1), []referral.NoteKind{referral.NoteReconciled}
 		h.Notes = []referral.HandoffNote{{NewHandoffNote: referral.NewHandoffNote{Kind: referral.NoteDiffers, Text: "Another day."}}}

@@ -114,6 +114,15 @@ type Record struct {
 	HideAsked bool `json:"hideAsked,omitempty"`
 	// HideAtEnd is true while the sender's request to hide this offer waits for the offer to end here.
 	HideAtEnd bool `json:"hideAtEnd,omitempty"`
+
+	// HoldsTold says, at the sending balai, what each other balai was last told about the case's holds on erasure.
+	HoldsTold map[domain.BalaiCode]HoldsTold `json:"holdsTold,omitempty"`
+}
+
+// HoldsTold names the state of a case's holds on erasure that another balai was told of.
+type HoldsTold struct {
+	Digest  string `json:"digest"`
+	ByPhone bool   `json:"byPhone,omitempty"` // its node drops holds, so the head was asked to phone
 }
 
 // LedgerID returns the record's id as a ledger.ID.

@@ -1,6 +1,7 @@
 package steps
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -172,7 +173,7 @@ func (svc *Service) queueStep(tx domain.Tx, req request) error {
 		}
 	}
 	if req.act == ledger.Depart {
-		if err := record.SetDeparture(tx, req.rec.ID, svc.cfg.Records.Now()); err != nil {
+		if err := record.SetDeparture(tx, req.rec.ID, svc.timeOfDeparture(req)); err != nil {
 			return err
 		}
 	}
@@ -182,7 +183,7 @@ func (svc *Service) queueStep(tx domain.Tx, req request) error {
 	}
 	// When two balai merge, only the case files are transferred and nobody travels, so no arrival is recorded.
 	if req.act == ledger.Receive && !req.rec.Merger {
-		if err := svc.recordArrival(tx, req.rec.ID, message); err != nil {
+		if err := svc.recordArrival(tx, req, message); err != nil {
 			return err
 		}
 	}
@@ -245,7 +246,7 @@ func (svc *Service) messageOf(tx domain.Tx, req request) (record.Message, error)
 	// A departure or arrival that is dated before the previous event of the person's journey is probably a typing
 	// mistake, so the user must confirm it.
 	if !req.input.SureOfTime {
-		move := journey.MoveTime{IsArrival: req.act == ledger.Receive, Day: req.input.Day}
+		move := journey.MoveTime{IsArrival: req.act == ledger.Receive, Day: req.input.Day, At: req.input.At}
 		laterStep := move.StepAfter(req.rec.Shown(), svc.cfg.Records.Now().In(svc.cfg.Zone))
 		if !laterStep.IsZero() {
 			return message, journey.ErrBeforePreviousStep
@@ -263,8 +264,14 @@ func (svc *Service) messageOf(tx domain.Tx, req request) (record.Message, error)
 
 // dayOfMove returns the day on which the person left or arrived, or "" if the request names none. Both balai record that day.
 func (svc *Service) dayOfMove(req request, message record.Message) (domain.Day, error) {
-	day := req.input.Day
+	day, field := req.input.Day, "day"
 	today := svc.cfg.Today()
+	if at := req.input.At; !at.IsZero() {
+		if journey.IsInFuture(at, svc.cfg.Records.Now()) {
+			return "", domain.JoinFieldErrors(domain.FieldError{Field: "at", Words: "is in the future"})
+		}
+		day, field = min(domain.DayOf(at.In(svc.cfg.Zone)), today), "at"
+	}
 	if day == "" {
 		// The command that completes a transfer may wait days for the network, so its message keeps the day on which it was written.
 		if req.act == ledger.Receive && message.Said() {
@@ -276,15 +283,15 @@ func (svc *Service) dayOfMove(req request, message record.Message) (domain.Day, 
 		return "", domain.JoinFieldErrors(domain.FieldError{Field: "day", Words: "is in the future"})
 	}
 	if day < domain.DayOf(req.rec.EarliestEvent().In(svc.cfg.Zone)) {
-		return "", domain.JoinFieldErrors(domain.FieldError{Field: "day", Words: "is before the offer was made"})
+		return "", domain.JoinFieldErrors(domain.FieldError{Field: field, Words: "is before the offer was made"})
 	}
 	return day, nil
 }
 
 // recordArrival records the person as arrived as soon as a user confirms receiving them, so that their care can begin before the
 // ledger has committed the transfer.
-func (svc *Service) recordArrival(tx domain.Tx, id domain.HandoffID, handover record.Message) error {
-	rec, err := record.Need(tx, id)
+func (svc *Service) recordArrival(tx domain.Tx, req request, handover record.Message) error {
+	rec, err := record.Need(tx, req.rec.ID)
 	if err != nil {
 		return err
 	}
@@ -293,11 +300,11 @@ func (svc *Service) recordArrival(tx domain.Tx, id domain.HandoffID, handover re
 	isNewArrival := rec.Arrived.IsZero() || journey.FollowsReturn(rec.Handoff)
 	arrived := rec.Arrived
 	if isNewArrival {
-		arrived = now
+		arrived = svc.timeOfMove(req)
 	}
-	// If the user has entered an earlier day, the person counts as having arrived at noon of that day.
+	// If the user has entered an earlier day, the person counts as having arrived on that day, and without an hour at noon.
 	if handover.Day != "" && handover.Day < domain.DayOf(arrived.In(svc.cfg.Zone)) {
-		arrived = handover.Day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
+		arrived = cmp.Or(req.input.At, handover.Day.In(svc.cfg.Zone).Add(12*time.Hour)).UTC()
 	}
 	// If the person went back and has now arrived again, a direct message tells the other balai, so that both list every trip.
 	hasReturned := len(rec.Trips)+len(rec.Stays) > 0
@@ -379,7 +386,7 @@ func (svc *Service) departAgain(tx domain.Tx, req request) error {
 	if err != nil {
 		return err
 	}
-	return svc.cfg.SendDeparture(tx, req.rec, message)
+	return svc.cfg.SendDeparture(tx, req.rec, svc.timeOfDeparture(req), message)
 }
 
 // confirmsRestoredRow reports whether a user repeats a withdrawal or cancellation that was still queued in a restored backup.

@@ -26,7 +26,7 @@ type Config struct {
 	// SendArrival sends a note of an arrival that follows a return of the person.
 	SendArrival func(tx domain.Tx, rec record.Record, at time.Time, condition string) error
 	// SendDeparture tells of a departure that the ledger cannot take, because it has one that was taken back.
-	SendDeparture func(domain.Tx, record.Record, record.Message) error
+	SendDeparture func(domain.Tx, record.Record, time.Time, record.Message) error
 
 	Records  *record.Store
 	Replica  *replica.Ledger

@@ -1,11 +1,14 @@
 package views
 
 import (
+	"errors"
+
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
+	"serasi/replication/ledger"
 )
 
 // addCaseFacts adds what only the case knows about the person of a handoff, if the reader may read that case.
@@ -18,6 +21,9 @@ func (svc *Service) addCaseFacts(tx domain.Tx, rec record.Record, h *referral.Ha
 		if *h, err = journey.WithCase(tx, *h, c); err != nil {
 			return err
 		}
+	}
+	if rec.Box == referral.In && rec.Stage == ledger.Received.String() {
+		return addOnwardFacts(tx, rec, c, h)
 	}
 	if rec.Box == referral.In && rec.CareContinues() {
 		h.CaseMovedOn, err = svc.isOfferedAgain(tx, rec)
@@ -32,6 +38,18 @@ func (svc *Service) addCaseFacts(tx domain.Tx, rec record.Record, h *referral.Ha
 		h.ArrivedBefore = lapsed.Arrived
 	}
 	return err
+}
+
+// addOnwardFacts says whether the person whom rec has brought is still served here, and can be sent on under it.
+func addOnwardFacts(tx domain.Tx, rec record.Record, c domain.Case, h *referral.Handoff) error {
+	err := record.CheckNotSentOn(tx, rec)
+	wasSentOn := errors.Is(err, domain.Conflict)
+	if err != nil && !wasSentOn {
+		return err
+	}
+	h.FileHasLeft = c.State == domain.HandedOver
+	h.CaseMovedOn = wasSentOn || c.State != domain.Open || c.Died != ""
+	return nil
 }
 
 // withDeathOfCase makes a list say of a death what the handoff's page says. The row learns of one only later, or from the other balai.

@@ -212,7 +212,7 @@ func (svc *Service) View(tx domain.Tx, by domain.Actor, id domain.HandoffID) (re
 		}
 		return svc.withholdSensitive(tx, by, h)
 	}
-	h.CaseMovedOn = true
+	h.CaseMovedOn, h.FileHasLeft = true, true
 	h.Talk = slices.DeleteFunc(slices.Clone(p.Talk), func(r referral.Remark) bool { return r.Act != ledger.Receive.String() })
 	h.Notes = slices.DeleteFunc(slices.Clone(p.Notes), func(n referral.HandoffNote) bool { return n.Kind.OfJourney() })
 	if p.Summary != nil {

@@ -152,9 +152,9 @@ func (svc *Service) SendArrival(tx domain.Tx, rec record.Record, at time.Time, c
 }
 
 // SendDeparture tells of a departure that follows a return, or one that was taken back. w has its record.
-func (svc *Service) SendDeparture(tx domain.Tx, rec record.Record, w record.Message) error {
+func (svc *Service) SendDeparture(tx domain.Tx, rec record.Record, at time.Time, w record.Message) error {
 	note := referral.HandoffNote{By: svc.cfg.Balai, At: svc.cfg.Records.Now()}
-	note.Kind, note.When = referral.NoteDeparted, note.At
+	note.Kind, note.When = referral.NoteDeparted, at
 	w.Family = record.Message{}.Family
 	return svc.send(tx, rec, note, &w)
 }

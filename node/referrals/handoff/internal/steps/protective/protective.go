@@ -1,5 +1,5 @@
 // Package protective tells the other balai of a transfer when the person withdraws consent, or the case becomes restricted,
-// confidential or marked as in danger.
+// confidential, marked as in danger or held against erasure.
 package protective
 
 import (
@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/rowcache"
+	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/handoff/internal/checks/mayleave"
 	"serasi/node/referrals/handoff/internal/packet/changes"
@@ -33,6 +34,9 @@ type Config struct {
 	Courier *peerqueue.Courier
 	Poll    time.Duration
 
+	DropsHolds func(domain.BalaiCode) bool
+	Notify     func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
+
 	Records    *record.Store
 	Replica    *replica.Ledger
 	Disclosure *mayleave.Policy
@@ -46,6 +50,7 @@ type Service struct {
 
 	standings *peerqueue.Post
 	dangers   *peerqueue.Post
+	holds     *peerqueue.Post
 
 	standingMu    sync.Mutex      // held by FollowStanding, and guards the two below
 	standingSeen  rowcache.Moment // up to which writes were followed
@@ -57,5 +62,6 @@ func New(cfg Config) *Service {
 	svc := &Service{cfg: cfg}
 	svc.joinDangers()
 	svc.joinStandings()
+	svc.joinHolds()
 	return svc
 }

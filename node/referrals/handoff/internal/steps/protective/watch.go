@@ -55,8 +55,9 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 			marked, err3 := svc.dangerIsDue(tx, rec)
 			outdated, err4 := isDeathOutdated(tx, rec)
 			offered, err5 := offerToHide(tx, rec)
-			failed = errors.Join(failed, err1, err2, err3, err4, err5)
-			isDue := stop != nil || hide || marked || outdated || offered != nil
+			holds, err6 := svc.holdsToTell(tx, rec)
+			failed = errors.Join(failed, err1, err2, err3, err4, err5, err6)
+			isDue := stop != nil || hide || marked || outdated || offered != nil || len(holds) > 0
 			if isDue {
 				due = append(due, rec.ID)
 			}
@@ -70,7 +71,8 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 		dangerErr := svc.cfg.Records.Update(ctx, id, svc.followDanger)
 		deathErr := svc.cfg.Records.Update(ctx, id, svc.followDeathAfterEnd)
 		offerErr := svc.cfg.Records.Update(ctx, id, svc.askToHideOffer)
-		failed = errors.Join(failed, stopErr, hideErr, dangerErr, deathErr, offerErr)
+		holdErr := svc.cfg.Records.Update(ctx, id, svc.tellHolds)
+		failed = errors.Join(failed, stopErr, hideErr, dangerErr, deathErr, offerErr, holdErr)
 	}
 	for _, id := range toHide {
 		hideErr := svc.cfg.Records.Update(ctx, id, hideEndedOffer)
@@ -89,7 +91,7 @@ func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
 	ids, cases, stops := map[domain.HandoffID]bool{}, map[string]bool{}, map[string]bool{}
 	known := svc.standingSeen.Written(tx, table.Handoffs, func(_, id string) { ids[domain.HandoffID(id)] = true }) &&
 		svc.standingSeen.Written(tx, table.Cases, func(owner, _ string) { cases[owner] = true })
-	for _, t := range []table.Name{table.Limits, table.Consents, table.Decisions, table.FormAnswers, table.Dangers} {
+	for _, t := range []table.Name{table.Limits, table.Consents, table.Decisions, table.FormAnswers, table.Dangers, table.Holds} {
 		known = known && svc.standingSeen.Written(tx, t, func(owner, _ string) { stops[owner] = true })
 	}
 	if !known {
