@@ -6,7 +6,7 @@ package web
 const (
 	styleFile    = "/aset/app.21f2e9663d1f.css"
 	scriptFile   = "/aset/app.d47b1ecc8608.js"
-	onDemandFile = "/aset/app-more.8361fd383c1e.js"
+	onDemandFile = "/aset/app-more.89f1ea2311eb.js"
 )
 
 // PartFiles are the addresses of what only some pages load.

@@ -199,16 +199,19 @@ func TestSignOutAsksBeforeItLosesTextThatTheBrowserCannotKeep(t *testing.T) {
 	d := newNursesDesk(t)
 	p := d.first.newTabWith("Storage.prototype.setItem = () => { throw new Error('the storage is full'); }", d.brief)
 	p.typeAndAwaitDraft("awal. ")
-	p.markDocument()
 	d.Stop()
 	p.fill("text", "awal. lanjutan saat mati")
 	p.waitFor("the failed draft", "!document.body.textContent.includes('Draf tersimpan')")
-	p.waitFor("the question", `(() => {
+	var isAsked bool
+	p.must(`(() => {
 		let isAsked = false;
 		window.confirm = () => { isAsked = true; return false; };
 		document.querySelector('.menu form').requestSubmit();
 		return isAsked;
-	})()`)
+	})()`, &isAsked)
+	if !isAsked {
+		t.Fatal("Sign out did not ask")
+	}
 	p.awaitValue("text", "awal. lanjutan saat mati")
 	d.Start()
 }

@@ -118,7 +118,7 @@ function keepDraft(form) {
     save, seal, noteInput,
     isPending: () => !isSent && !hasFailed && (isDirty || isSaving),
     isAtRisk: () => hasFailed || (isDirty && isUnreachable()),
-    canBeSealed: () => sealed.works && !isRefused,
+    canBeSealed: () => !isRefused && sealed.canKeep(typedFields()),
   };
 }
 

@@ -35,8 +35,6 @@ async function decrypt(text) {
 
 /** The browser's copy of one form of this page. */
 export class SealedDraft {
-  /** It becomes false if the browser's storage is full or switched off. */
-  works = canEncrypt;
   name = `draft ${data.user} ${Date.now()} ${crypto.getRandomValues(new Uint32Array(1))}`;
   version = 0;
   /** @type {Promise<unknown> | undefined} */
@@ -52,9 +50,19 @@ export class SealedDraft {
       this.owned ??= new Promise((granted, refused) => navigator.locks.request(this.name, () => new Promise(granted)).catch(refused));
       const [sealed] = await Promise.all([encrypt({fields: `${fields}`, typedAt}), this.owned]);
       if (version === this.version) localStorage.setItem(this.name, sealed);
-      this.works = true;
     } catch {
-      this.works = false;
+      // The storage is full or switched off. The form already says that its draft is not saved, and Sign out asks canKeep.
+    }
+  }
+
+  /** Tries the storage with as much text as keep would need, because a sign-out cannot wait for that. @param {URLSearchParams} fields */
+  canKeep(fields) {
+    try {
+      localStorage.setItem('trial', `${fields}`.replace(/./g, '  '));
+      localStorage.removeItem('trial');
+      return canEncrypt;
+    } catch {
+      return false;
     }
   }
 
