@@ -127,7 +127,7 @@ func (cs *Cases) Adopt(tx domain.Tx, b Bundle, a Arrival) (domain.Case, error) {
 }
 
 func (m *merger) wholeFile(b Bundle, a Arrival, fresh bool) error {
-	if err := m.holds(b.Holds, a); err != nil {
+	if err := m.holds(b, a); err != nil {
 		return err
 	}
 	switch {
@@ -140,7 +140,11 @@ func (m *merger) wholeFile(b Bundle, a Arrival, fresh bool) error {
 }
 
 // holds takes the holds on erasure of a file. One that comes again renews no hold that staff here have ended.
-func (m *merger) holds(list []privacy.SentHold, a Arrival) error {
+func (m *merger) holds(b Bundle, a Arrival) error {
+	list, err := m.inheritOwnHold(b)
+	if err != nil {
+		return err
+	}
 	link, err := m.linkOf(a.Handoff)
 	if err != nil {
 		return err
@@ -150,6 +154,23 @@ func (m *merger) holds(list []privacy.SentHold, a Arrival) error {
 	}
 	_, err = privacy.TakeHoldNews(m.tx, m.c.ID, m.cfg.Balai, list, m.now)
 	return err
+}
+
+// inheritOwnHold makes the hold that a merged balai has recorded its successor's own. It returns the holds of b that are left.
+func (m *merger) inheritOwnHold(b Bundle) ([]privacy.SentHold, error) {
+	i := slices.IndexFunc(b.Holds, func(h privacy.SentHold) bool { return h.Origin == b.Balai })
+	if b.Succession == nil || i < 0 {
+		return b.Holds, nil
+	}
+	own := b.Holds[i]
+	isInherited, err := privacy.InheritHold(m.tx, m.c.ID, privacy.Hold{Since: own.Since, NewHold: own.NewHold})
+	if err != nil {
+		return nil, err
+	}
+	if !isInherited {
+		return b.Holds, nil
+	}
+	return slices.Delete(slices.Clone(b.Holds), i, i+1), nil
 }
 
 // caseForBundle returns the case here that b is about: the one that left, or a new

@@ -124,6 +124,11 @@ func (m MergerRows) mayStay(name movingRow, row json.RawMessage, successor *Bala
 	case table.Holders:
 		var h feature.Holding
 		return json.Unmarshal(row, &h) == nil && (string(h.Holder) == successor.Code || slices.Contains(fileWays, h.Way))
+	case table.Holds:
+		type hold struct{ Ended string }
+		var others struct{ Holds []hold }
+		isList := json.Unmarshal(row, &others) == nil && len(others.Holds) > 0
+		return isList && !slices.ContainsFunc(others.Holds, func(h hold) bool { return h.Ended == "" })
 	case table.Decisions, table.Relations:
 		other, _, _ := strings.Cut(name.id, " ")
 		return m.rows[movingRow{table.Cases, other, other}] == nil

@@ -81,7 +81,8 @@ func block(work Work, names ...Name) map[Name]Fate {
 }
 
 var _ = fates(
-	move(Limits, Holds, Deaths),
+	move(Limits, Deaths),
+	moveExcept("holds that have ended", Holds),
 	moveExcept("letters that nobody has signed", Letters),
 	moveExcept("the successor itself, balai that the ledger lists for the case, and tracing contacts", Holders),
 	moveExcept("those with a case that the successor does not get", Decisions, Relations),
