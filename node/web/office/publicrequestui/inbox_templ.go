@@ -307,7 +307,7 @@ func itemRow(v *pageRequest, b boxView, it inbox.Item) templ.Component {
 						var templ_7745c5c3_Var9 string
 						templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(" ")
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/office/publicrequestui/inbox.templ`, Line: 89, Col: 10}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `office/publicrequestui/inbox.templ`, Line: 89, Col: 10}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 						if templ_7745c5c3_Err != nil {
