@@ -63,6 +63,9 @@ func MergeField(name, base, text, current string) (merged string, conflict bool)
 	return Merge(base, text, current)
 }
 
+// HasOwnWords reports whether text has a sentence that source lacks.
+func HasOwnWords(text, source string) bool { return len(split(text).without(split(source))) > 0 }
+
 // Derives reports whether text has a sentence of source, perhaps reworded.
 func Derives(text, source string) bool {
 	return slices.ContainsFunc(split(source), split(text).resemble)

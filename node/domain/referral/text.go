@@ -52,6 +52,7 @@ type DraftSource struct {
 
 	Healths map[domain.CaseID]string `json:"healths,omitempty"` // of each person who has an entry in NewOffer.Healths
 
+	Completed     []string `json:"completed,omitempty"`     // health fields to which the program added what their writer had left out
 	Emptied       []string `json:"emptied,omitempty"`       // fields that are empty because the case no longer says anything
 	FillsEmpty    bool     `json:"fillsEmpty,omitempty"`    // a field that is empty because the case said nothing follows it too
 	Saved         uint64   `json:"saved,omitempty"`         // the last version that a person wrote

@@ -77,7 +77,7 @@ func (svc *Service) followed(tx domain.Tx, p referral.Draft, retracted ...string
 			continue
 		}
 		var conflict bool
-		*field, conflict = copyrules.MergeField(name, *before.Text.Field(name), *field, current)
+		*field, conflict = mergeField(before, name, *before.Text.Field(name), *field, current)
 		if *field == "" && current == "" {
 			now.Emptied = append(now.Emptied, name)
 		}
@@ -97,6 +97,14 @@ func (svc *Service) followed(tx domain.Tx, p referral.Draft, retracted ...string
 	}
 	p.What, p.Source, p.Outdated = withHealths(p.What.WithText(text), healths), &now, outdated
 	return p, nil
+}
+
+// mergeField is copyrules.MergeField. If a writer had put their own words in place of the chart's, these may say in another
+// way what the chart said then. So they must be compared after a change, although the chart's sentences stand beside them.
+func mergeField(source referral.DraftSource, name, base, text, current string) (merged string, conflict bool) {
+	merged, conflict = copyrules.MergeField(name, base, text, current)
+	isReplacement := slices.Contains(source.Completed, name) && copyrules.HasOwnWords(text, base)
+	return merged, conflict || isReplacement && base != current
 }
 
 // fillsEmpty reports whether an empty field takes what the case says later. A partner gets health data only if the writer adds it.
@@ -192,7 +200,9 @@ func (svc *Service) completed(tx domain.Tx, p referral.Draft) (referral.Draft, e
 	if err != nil {
 		return p, err
 	}
+	written := p.What
 	p.What.Offer = &offer
+	p.Source.Completed = changedHealthFields(written, p.What)
 	p.Source.Healths, err = svc.currentHealths(tx, p.What)
 	return p, err
 }

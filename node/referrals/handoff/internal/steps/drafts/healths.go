@@ -66,6 +66,19 @@ func withHealthOf(o referral.NewOffer, id domain.CaseID, text string) referral.N
 	return o
 }
 
+// changedHealthFields names the health fields of written that read differently in completed.
+func changedHealthFields(written, completed referral.NewDraft) (fields []string) {
+	if written.Text().Health != completed.Text().Health {
+		fields = append(fields, "health")
+	}
+	for _, id := range slices.Sorted(maps.Keys(healthsOf(written))) {
+		if healthsOf(written)[id] != healthsOf(completed)[id] {
+			fields = append(fields, referral.HealthField(id))
+		}
+	}
+	return fields
+}
+
 // currentHealths returns what the cases say now about each person who has a health text of their own in what.
 func (svc *Service) currentHealths(tx domain.Tx, what referral.NewDraft) (map[domain.CaseID]string, error) {
 	current := maps.Clone(healthsOf(what))
@@ -90,7 +103,7 @@ func followedHealths(
 	healths = maps.Clone(healthsOf(p.What))
 	for _, id := range slices.Sorted(maps.Keys(healths)) {
 		field, current := referral.HealthField(id), now.Healths[id]
-		merged, conflict := copyrules.MergeField(field, before.Healths[id], healths[id], current)
+		merged, conflict := mergeField(before, field, before.Healths[id], healths[id], current)
 		healths[id] = merged
 		needsReview := conflict || slices.Contains(p.Outdated, field) || copyrules.QuotesRetracted(merged, current, retracted)
 		if needsReview {
