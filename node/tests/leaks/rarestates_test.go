@@ -42,6 +42,7 @@ var rareStates = []struct {
 	{"a restore from a file", scene.sweepRestore},
 	{"a reverted disk", scene.sweepRevert},
 	{"somebody on the road", scene.sweepJourney},
+	{"an arrival without a bed", scene.sweepArrival},
 	{"a merger", scene.sweepMerger},
 }
 
@@ -340,6 +341,19 @@ func (x scene) sweepJourney() {
 	x.Act(transfer, "depart", nil)
 	x.WaitStage(transfer, "departed")
 	x.open("worker", "/kasus/"+string(id)+"/obat/sudah-kembali", "/dampingan/"+string(id)+"/obat/sudah-kembali")
+}
+
+func (x scene) sweepArrival() {
+	x.start(nil, away, home)
+	x.Must("head", http.MethodPost, "/houses", object{"name": "Asrama", "beds": []object{{"name": "1", "room": "A"}}}, nil)
+	sender := x.cluster.Of(away)
+	transfer := sender.Offer(sender.Open("Paimin", nil).ID, home, object{"residential": true}).ID
+	x.WaitStage(transfer, "offered")
+	x.Act(transfer, "accept", object{"worker": x.Worker()})
+	x.cluster.WaitFor("the case file", func() bool { return x.Handoff(transfer).Packet == "here" })
+	x.Act(transfer, "receive", object{"form": nodetest.Record})
+	x.WaitStage(transfer, "received")
+	x.open("worker", "/kedatangan/tempat-tidur")
 }
 
 func (x scene) sweepMerger() {
