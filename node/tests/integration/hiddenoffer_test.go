@@ -53,7 +53,11 @@ func testABalaiHidesAnOfferWhenTheCaseBecomesConfidential(t *testing.T) {
 	c.WaitFor("GWA, which was off, to hide the offer", func() bool { return !showsSummary(gwa, cancelled) })
 
 	for _, b := range []*nodetest.Balai{mgl, gwa} {
-		heard := okOf[client.WishList](t)(b.As("dpo").ListWishes(t.Context(), client.ListWishesQuery{}))
+		var heard client.WishList
+		c.WaitFor(b.Code+" to hear the request", func() bool { // a balai that had the file hides it on an earlier message
+			heard = okOf[client.WishList](t)(b.As("dpo").ListWishes(t.Context(), client.ListWishesQuery{}))
+			return len(heard.Items) > 0
+		})
 		if len(heard.Items) != 1 || heard.Items[0].Kind != "hide" {
 			t.Errorf("%s should have heard one request, to hide: %+v", b.Code, heard.Items)
 		}
