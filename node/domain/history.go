@@ -69,13 +69,6 @@ func (e HistoryEntry) Dated() bool {
 	return !e.Cancelled && slices.Contains([]string{WasOpened, WasMoved, WasClosed, WasReopened, WasReceived, WentAway}, e.What)
 }
 
-// Beneficiary reports whether steps, those of a case at whatever balai, say that the person is or
-// was a beneficiary (PM), and no longer only a prospective one: the case has been at a stage that
-// rests on an agreement. The month's report counts beneficiaries.
-func Beneficiary(steps []HistoryEntry) bool {
-	return slices.ContainsFunc(steps, func(s HistoryEntry) bool { return s.Dated() && s.Stage.NeedsAgreement() })
-}
-
 // ReachedBy reports whether steps, the dated ones of one balai, lead in the order of their
 // days to where c stands: nobody goes on to a stage, or leaves, after they have left.
 func (c Case) ReachedBy(steps []HistoryEntry) bool {

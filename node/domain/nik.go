@@ -123,22 +123,6 @@ func isNIKProvince(code string) bool {
 	return known || code == "54"
 }
 
-// ColumnRounded reports whether a column of NIKs was probably rounded by a
-// spreadsheet: at least five of them, and all end in 0.
-func ColumnRounded(column []NIK) bool {
-	count := 0
-	for _, n := range column {
-		switch {
-		case n == "":
-		case n[len(n)-1] != '0':
-			return false
-		default:
-			count++
-		}
-	}
-	return count >= 5
-}
-
 // births returns the possible dates, 19YY before 20YY.
 func (n NIK) births() []time.Time {
 	if len(n) != 16 || !IsDigits(string(n)) {

@@ -118,19 +118,6 @@ func TestNIKDoubts(t *testing.T) {
 	}
 }
 
-func TestColumnRounded(t *testing.T) {
-	rounded := []domain.NIK{"3372045708749900", "3372045708749910", "", "3372045708749920", "3372041708749900", "3372041708749930"}
-	if !domain.ColumnRounded(rounded) {
-		t.Error("five NIKs ending in 0 were not noticed")
-	}
-	if domain.ColumnRounded(append(rounded, "3372041708749931")) {
-		t.Error("a column with one whole NIK was called rounded")
-	}
-	if domain.ColumnRounded(rounded[:4]) {
-		t.Error("three NIKs ending in 0 prove nothing")
-	}
-}
-
 func FuzzParseNIK(f *testing.F) {
 	for _, seed := range []string{"3372045708749901", "33.72.04-170874-9901", "0", "-", "", "3372042902009901", "9999999999999999", "٣", "\xff\xff"} {
 		f.Add(seed)

@@ -77,21 +77,5 @@ func Missing(c Case, to Stage, reached func(Milestone) bool) []Need {
 	return out
 }
 
-// Unready is the refusal to move a case, with what is missing as faults: the
-// field is the milestone, so that a page can lead to where it is reached. It
-// returns nil if nothing is missing, or a reason stands in for all of it.
-func Unready(missing []Need, why string) error {
-	var list []FieldError
-	for _, n := range missing {
-		if !n.Reason || Visible(why) == "" {
-			list = append(list, FieldError{Field: string(n.Of), Words: n.Words})
-		}
-	}
-	if list == nil {
-		return nil
-	}
-	return Conflict.Detailed("the case is not ready for this stage", list, Lacks(missing))
-}
-
 // Lacks are the needs that a refusal carries.
 type Lacks []Need

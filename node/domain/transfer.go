@@ -2,16 +2,8 @@ package domain
 
 import "time"
 
-// A MoveKind is one of the four moves of a transferred person. The words are stored and travel.
+// A MoveKind is one of the four moves of a transferred person, which package journey names. The words are stored and travel.
 type MoveKind string
-
-// The sender records the first two, and the destination the others.
-const (
-	MoveDeparted MoveKind = "departed"
-	MoveBack     MoveKind = "back"
-	MoveArrived  MoveKind = "arrived"
-	MoveLeft     MoveKind = "left"
-)
 
 // A Move is one recorded change of where a transferred person is.
 type Move struct {
@@ -29,8 +21,14 @@ type TransferCourse struct {
 	Moves   []Move    `json:"moves,omitempty" doc:"In the order in which they happened"`
 }
 
-// MaxMoves is the most moves that travel with one transfer.
-const MaxMoves = 200
+// maxMoves is the most moves that travel with one transfer.
+const maxMoves = 200
+
+// Shortened returns t with no more moves than may travel.
+func (t TransferCourse) Shortened() TransferCourse {
+	t.Moves = t.Moves[:min(len(t.Moves), maxMoves)]
+	return t
+}
 
 // Check returns what is wrong with t, which another balai made. Its words are checked only for shape, because that balai may
 // run a later release.
@@ -43,8 +41,8 @@ func (t TransferCourse) Check() []FieldError {
 	if t.Offered.IsZero() {
 		f.Addf("offered", "is missing")
 	}
-	if len(t.Moves) > MaxMoves {
-		f.Addf("moves", "are %d; at most %d are possible", len(t.Moves), MaxMoves)
+	if len(t.Moves) > maxMoves {
+		f.Addf("moves", "are %d; at most %d are possible", len(t.Moves), maxMoves)
 		return f
 	}
 	for i, m := range t.Moves {

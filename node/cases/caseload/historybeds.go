@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 )
@@ -60,7 +61,7 @@ func (h transferHistory) beginningOf(r care.Record[care.Stay], zone *time.Locati
 		return r.Written
 	}
 	for _, m := range slices.Backward(h.moves) {
-		if m.Kind == domain.MoveArrived && m.To == r.Balai && isOnDay(m.place, r.Data.From, zone) {
+		if m.Kind == journey.MoveArrived && m.To == r.Balai && isOnDay(m.place, r.Data.From, zone) {
 			return m.place.Add(time.Nanosecond)
 		}
 	}

@@ -102,9 +102,9 @@ func (t *transfer) learnFromOldStep(s domain.HistoryEntry) {
 	if t.row == nil && isHandover(s) {
 		t.Stage = "received"
 	}
-	hasArrival := slices.ContainsFunc(t.Moves, func(m domain.Move) bool { return m.Kind == domain.MoveArrived })
+	hasArrival := slices.ContainsFunc(t.Moves, func(m domain.Move) bool { return m.Kind == journey.MoveArrived })
 	if !hasArrival && !s.Arrived.IsZero() {
-		t.Moves = append(slices.Clone(t.Moves), domain.Move{Kind: domain.MoveArrived, At: s.Arrived})
+		t.Moves = append(slices.Clone(t.Moves), domain.Move{Kind: journey.MoveArrived, At: s.Arrived})
 	}
 }
 
@@ -151,8 +151,7 @@ func addCourses(tx domain.Tx, id domain.CaseID, here domain.BalaiCode, steps []d
 	for _, t := range transfers {
 		// The next balai keeps the steps that it has, so only a step of this balai is sure to bring it something new.
 		i := slices.IndexFunc(steps, func(s domain.HistoryEntry) bool { return s.Handoff == t.id && s.Balai == here })
-		course := t.TransferCourse
-		course.Moves = course.Moves[:min(len(course.Moves), domain.MaxMoves)]
+		course := t.Shortened()
 		if i >= 0 && t.row != nil && journey.HasEnded(*t.row) && len(course.Check()) == 0 {
 			steps[i].Transfer = &course
 		}
@@ -232,7 +231,7 @@ func (h *transferHistory) addMove(m placedMove) {
 	id := fmt.Sprint(m.Handoff, m.Kind, m.At.UnixNano())
 	h.moves = append(h.moves, m)
 	h.entries = append(h.entries, placedEntry{TimelineEntry{At: m.At, Move: &m.TransferMove}, newestFirst(m.place, id)})
-	if m.Kind == domain.MoveLeft || m.Kind == domain.MoveBack {
+	if m.Kind == journey.MoveLeft || m.Kind == journey.MoveBack {
 		h.leavings = append(h.leavings, leaving{balai: m.To, at: m.place, recorded: m.place})
 	}
 }
@@ -247,11 +246,11 @@ func (h *transferHistory) addHandover(t *transfer, step domain.HistoryEntry, mov
 	left := leaving{balai: t.From, at: place, recorded: place}
 	for _, m := range slices.Backward(h.moves) {
 		isOfJourney := m.From == t.From && m.To == t.To
-		if !isOfJourney || m.Kind == domain.MoveBack || m.Kind == domain.MoveLeft {
+		if !isOfJourney || m.Kind == journey.MoveBack || m.Kind == journey.MoveLeft {
 			break
 		}
 		left.at = m.place
-		if m.Kind == domain.MoveDeparted {
+		if m.Kind == journey.MoveDeparted {
 			break
 		}
 	}

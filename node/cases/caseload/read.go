@@ -88,7 +88,7 @@ func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bo
 	if err != nil {
 		return o, err
 	}
-	o.Beneficiary = domain.Beneficiary(steps)
+	o.Beneficiary = Beneficiary(steps)
 	o.Agreed, err = stagework.Agreed(tx, c, cs.now())
 	return o, err
 }

@@ -105,7 +105,7 @@ func TestTheStageFollowsTheWork(t *testing.T) {
 	s.stands(domain.Implementation, forms.Reviewed)
 	ok(t, s.confer("terapis"))
 	s.stands(domain.Monitoring, "")
-	if steps, _ := s.moves(); len(steps) != 5 || !domain.Beneficiary(steps) {
+	if steps, _ := s.moves(); len(steps) != 5 || !caseload.Beneficiary(steps) {
 		t.Errorf("the history has %+v", steps)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/domain"
+	"serasi/node/domain/forms"
 )
 
 // MoveStage takes a case to another of the seven stages. What a stage must have before it is left
@@ -65,7 +66,7 @@ func (f *caseTx) moveByHand(to domain.Stage, why string) error {
 	if err != nil {
 		return err
 	}
-	if err := domain.Unready(domain.Missing(f.c, to, w.Has), why); err != nil {
+	if err := forms.Unready(domain.Missing(f.c, to, w.Has), why); err != nil {
 		return err
 	}
 	f.c = next
@@ -73,4 +74,11 @@ func (f *caseTx) moveByHand(to domain.Stage, why string) error {
 		return err
 	}
 	return f.Timeline().TakeAsKnown(domain.Termination, "")
+}
+
+// Beneficiary reports whether steps, those of a case at whatever balai, say that the person is or
+// was a beneficiary (PM), and no longer only a prospective one: the case has been at a stage that
+// rests on an agreement. The month's report counts beneficiaries.
+func Beneficiary(steps []domain.HistoryEntry) bool {
+	return slices.ContainsFunc(steps, func(s domain.HistoryEntry) bool { return s.Dated() && s.Stage.NeedsAgreement() })
 }

@@ -265,12 +265,12 @@ func TestWhatAStageNeeds(t *testing.T) {
 		})
 	}
 	c.Stage = domain.Assessment
-	err := domain.Unready(domain.Missing(c, domain.Planning, none), "tim belum ada")
+	err := forms.Unready(domain.Missing(c, domain.Planning, none), "tim belum ada")
 	kind, _ := domain.Explain(err)
 	if kind != domain.Conflict || len(domain.FieldErrors(err)) != 2 || len(forms.LacksOf(err)) != 4 {
 		t.Errorf("a reason stands in for a signature: %v, %v", err, domain.FieldErrors(err))
 	}
-	if err := domain.Unready(nil, ""); err != nil {
+	if err := forms.Unready(nil, ""); err != nil {
 		t.Error(err)
 	}
 }

@@ -42,3 +42,19 @@ func DecidedToServe(code string, latest map[string]SavedSection) (serve, decided
 	said := latest[section].Values.One(fieldDecision)
 	return said == toServe, said != "" && said != domain.NotYet
 }
+
+// Unready is the refusal to move a case, with what is missing as faults: the
+// field is the milestone, so that a page can lead to where it is reached. It
+// returns nil if nothing is missing, or a reason stands in for all of it.
+func Unready(missing []domain.Need, why string) error {
+	var list []domain.FieldError
+	for _, n := range missing {
+		if !n.Reason || domain.Visible(why) == "" {
+			list = append(list, domain.FieldError{Field: string(n.Of), Words: n.Words})
+		}
+	}
+	if list == nil {
+		return nil
+	}
+	return domain.Conflict.Detailed("the case is not ready for this stage", list, domain.Lacks(missing))
+}

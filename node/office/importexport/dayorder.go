@@ -110,7 +110,7 @@ func (u *Upload) judgeColumns(rows []ImportRow) {
 			niks = append(niks, n)
 		}
 	}
-	u.Rounded = domain.ColumnRounded(niks)
+	u.Rounded = ColumnRounded(niks)
 }
 
 func nikHasDay(n domain.NIK, day, month int) bool {
@@ -215,4 +215,20 @@ func (r *rowReader) readDay(s string, certain func(value string) bool) (value st
 		r.doubt("may have had day and month swapped by the spreadsheet")
 	}
 	return value, two, ok
+}
+
+// ColumnRounded reports whether a column of NIKs was probably rounded by a
+// spreadsheet: at least five of them, and all end in 0.
+func ColumnRounded(column []domain.NIK) bool {
+	count := 0
+	for _, n := range column {
+		switch {
+		case n == "":
+		case n[len(n)-1] != '0':
+			return false
+		default:
+			count++
+		}
+	}
+	return count >= 5
 }

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
@@ -285,7 +286,7 @@ func (d *days) canActOn(a domain.Actor, c domain.Case, page []tasklist.TaskItem)
 func (d *days) monthFaults() []string {
 	served := map[domain.CaseID]bool{}
 	for _, id := range d.ids {
-		if d.get(id).State == domain.Open && !d.isDead(id) && domain.Beneficiary(rows[domain.HistoryEntry](d.balai, table.Steps, id)) {
+		if d.get(id).State == domain.Open && !d.isDead(id) && caseload.Beneficiary(rows[domain.HistoryEntry](d.balai, table.Steps, id)) {
 			served[d.person(id)] = true
 		}
 	}
