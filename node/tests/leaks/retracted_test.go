@@ -23,6 +23,14 @@ var notInAnEntry = patternsOf("sendFieldEntry(waiting).*, " +
 // namesOfCodeHolders stay in the record of the code, which says who could follow the case.
 var namesOfCodeHolders = patternsOf("giveCaseCode.holder, changeSomeone.name")
 
+// The referral quotes the allergies and medicines of the day on which it was signed, and a signed paper is final.
+var (
+	quotedByReferral = patternsOf("addMedicine(round).name, addMedicine(round).dose, addMedicine(round).giver, " +
+		"changeMedicine.name, changeMedicine.dose, changeMedicine.giver, setAllergies.to")
+	showsReferral = patternsOf("getHandoff, getLetter, letterBraille, letterFile, letterText, /surat/_*, archiveCase, " +
+		"table letters, table parcels, table replays")
+)
+
 // A case with a marker in every field is handed over. The next balai marks each of its entries as entered in error.
 func TestNoMarkerOfARetractedEntryIsLeft(t *testing.T) {
 	long.Test(t)
@@ -77,7 +85,8 @@ func testNoMarkerOfARetractedEntryIsLeft(t *testing.T) {
 	left := map[string][]string{}
 	for h := range w.hits.all {
 		recordsDisclosure := namesOfCodeHolders.match(h.written) && h.seen == "table public requests"
-		if wanted[h.written] && !recordsDisclosure {
+		isSignedQuote := quotedByReferral.match(h.written) && showsReferral.match(h.seen)
+		if wanted[h.written] && !recordsDisclosure && !isSignedQuote {
 			left[h.written] = append(left[h.written], h.seen+" by "+h.by)
 		}
 	}
