@@ -311,7 +311,9 @@ func (m *machine) startBackups() {
 func (m *machine) restoreWithSheet() {
 	restore := m.talk("serasi restore --recovery sheet", "Passphrase of the root key", "", "Go on?", "yes",
 		"Protection of the root key", "", "New passphrase", nextPassphrase, "Once more", nextPassphrase)
-	restore.Until("The node runs, also after")
+	// A node without its key exits and is started again, so the command may find it running or stopped. It announces the
+	// start only if it was stopped. The disk is a copy, so the restore then goes on to the review of access.
+	restore.Until("The node runs, also after|Access waits for its review")
 	m.up()
 }
 
