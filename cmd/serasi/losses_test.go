@@ -277,7 +277,9 @@ func (d *disaster) passNight() {
 	virtual.Sleep(20 * time.Hour)
 	for _, desk := range d.desks {
 		desk.Start()
-		desk.RenewTokens()
+		if !desk.Checkup().Has("access.suspended") { // such a node makes no token, and its staff sign in
+			desk.RenewTokens()
+		}
 	}
 }
 
