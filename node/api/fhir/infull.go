@@ -77,27 +77,11 @@ var codeWords = map[string]string{
 var codedFields = strings.Fields("status intent type category criticality severity when dayOfWeek")
 
 // inFull says an element of any data type.
-func (a *arrival) inFull(in *entry, e element) (said string) {
-	if a.depth >= maxDepth || a.spent > maxWords {
-		a.shortened = true
-		return ""
-	}
-	a.depth++
-	defer func() { a.depth, a.spent = a.depth-1, a.spent+len(said)+1 }()
-	switch v := e.value.(type) {
-	case bool:
-		return yesOrNo(v)
-	case []any:
-		var parts []string
-		for _, item := range v {
-			parts = append(parts, a.inFull(in, element{item}))
-		}
-		return joined("; ", parts...)
-	case map[string]any:
-		phrase, used := a.phraseOf(in, e)
-		return joined(", ", phrase, a.fieldsInFull(in, e, without(e.fields(), append(used, "id")...)))
-	}
-	return e.text()
+func (a *arrival) inFull(in *entry, e element) string {
+	return a.valueInWords(e, func(object element) string {
+		phrase, used := a.phraseOf(in, object)
+		return joined(", ", phrase, a.fieldsInFull(in, object, without(object.fields(), append(used, "id")...)))
+	})
 }
 
 func yesOrNo(yes bool) string {
@@ -227,7 +211,9 @@ func repeatIn(repeat element) string {
 // referenceInFull falls back on the sender's address, by which staff can ask what was meant.
 func (a *arrival) referenceInFull(in *entry, ref element) string {
 	name := a.wordsOfReference(in, ref)
-	if to := a.resolve(in, ref); to != nil && name == "" && to.fate != foreign {
+	to := a.resolve(in, ref)
+	isReadable := to != nil && to.fate != foreign
+	if name == "" && isReadable {
 		name = conceptIn(to.get("code"))
 	}
 	return cmp.Or(name, ref.text("display"), ref.text("reference"), ref.text("identifier", "value"))

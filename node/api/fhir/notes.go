@@ -102,7 +102,8 @@ func (a *arrival) noteContext() {
 			continue
 		}
 		if words := a.wordsOf(e, e.element, s.fields...); words != "" {
-			if e.kind == "RelatedPerson" && (a.isPast(e.element) || e.get("active").value == false) {
+			hasEnded := a.isPast(e.element) || e.get("active").value == false
+			if e.kind == "RelatedPerson" && hasEnded {
 				s.label = pastContact
 			}
 			a.note(s.label, words)
@@ -146,7 +147,18 @@ const (
 )
 
 // words says an element of any data type as people read it. Its shape tells the type.
-func (a *arrival) words(in *entry, e element) (said string) {
+func (a *arrival) words(in *entry, e element) string {
+	return a.valueInWords(e, func(object element) string {
+		words := a.wordsOfObject(in, object)
+		if words != "" && a.isPast(object) {
+			words += " (lama)"
+		}
+		return words
+	})
+}
+
+// valueInWords says a value or a list of them, within maxDepth and maxWords. It leaves each object to ofObject.
+func (a *arrival) valueInWords(e element, ofObject func(element) string) (said string) {
 	if a.depth >= maxDepth || a.spent > maxWords {
 		a.shortened = true
 		return ""
@@ -159,15 +171,11 @@ func (a *arrival) words(in *entry, e element) (said string) {
 	case []any:
 		var parts []string
 		for _, item := range v {
-			parts = append(parts, a.words(in, element{item}))
+			parts = append(parts, a.valueInWords(element{item}, ofObject))
 		}
 		return joined("; ", parts...)
 	case map[string]any:
-		words := a.wordsOfObject(in, e)
-		if words != "" && a.isPast(e) {
-			words += " (lama)"
-		}
-		return words
+		return ofObject(e)
 	}
 	return e.text()
 }
@@ -223,7 +231,9 @@ func (a *arrival) wordsOfReference(in *entry, ref element) string {
 	if to == nil {
 		return ref.text("display")
 	}
-	if _, own := summaries[to.kind]; own || to.fate == served || to.fate == reported {
+	_, hasOwnNote := summaries[to.kind]
+	isShownElsewhere := hasOwnNote || to.fate == served || to.fate == reported
+	if isShownElsewhere {
 		return ""
 	}
 	if to.name == nil {

@@ -130,7 +130,8 @@ func (a *arrival) takeCodedAllergy(e *entry) {
 	isAllergy := slices.ContainsFunc(e.list("code", "coding"), func(coding element) bool {
 		return strings.Contains(strings.ToLower(coding.text("system")), "icd") && allergyDiagnoses.MatchString(coding.text("code"))
 	})
-	if isAllergy && !e.isRefuted() && len(forms.AllergiesIn(words)) == 0 {
+	isUnnamedAllergy := isAllergy && !e.isRefuted() && len(forms.AllergiesIn(words)) == 0
+	if isUnnamedAllergy {
 		allergy := care.ReportedAllergy{Detail: shortened("diagnosis "+words, care.MaxReportedText)}
 		a.text.Safety.Allergies = append(a.text.Safety.Allergies, allergy)
 	}
@@ -142,7 +143,9 @@ var stoppedStatuses = []string{"stopped", "cancelled", "entered-in-error", "not-
 func (a *arrival) takeMedicine(e *entry) {
 	field, _ := domain.First(e.fields(), func(field string) bool { return field == "medication" || isChoiceOf(field, "medication") })
 	name, product := "", ""
-	if to := a.resolve(e, e.get(field)); to != nil && to.kind == "Medication" && to.fate != foreign {
+	to := a.resolve(e, e.get(field))
+	pointsToProduct := to != nil && to.kind == "Medication" && to.fate != foreign
+	if pointsToProduct {
 		to.fate = reported
 		name, product = cmp.Or(conceptIn(to.get("code")), e.text(field, "display")), a.restInFull(to, "code")
 	} else {
@@ -165,7 +168,8 @@ var warningKinds = map[string]summary{
 }
 
 func (a *arrival) takeWarning(e *entry) {
-	if e.hasEnded() || e.status() == "inactive" || a.endedBeforeToday(e.element) {
+	isOver := e.hasEnded() || e.status() == "inactive" || a.endedBeforeToday(e.element)
+	if isOver {
 		e.fate, e.isWhole = noted, true
 		a.note("Peringatan yang sudah berakhir", a.restInFull(e))
 		return

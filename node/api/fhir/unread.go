@@ -31,7 +31,8 @@ func (a *arrival) unreadFields(e *entry) []string {
 }
 
 func (a *arrival) ownUnreadFields(e *entry) (fields []string) {
-	if e.fate != noted || e.isWhole || e.kind == "Bundle" {
+	isSummarised := e.fate == noted && !e.isWhole && e.kind != "Bundle"
+	if !isSummarised {
 		return nil
 	}
 	if ownNarrativeIn(e.element) != "" {

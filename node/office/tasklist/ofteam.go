@@ -72,8 +72,11 @@ func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
 		return err
 	}
 	requests, err := stored.Rows[forms.Request](r.tx, table.SectionRequests, c.ID)
-	if err != nil || len(requests) == 0 && !hasChart {
+	if err != nil {
 		return err
+	}
+	if len(requests) == 0 && !hasChart {
+		return nil
 	}
 	team := caseTeam{c: c, staff: r.staff}
 	if team.members, err = stored.Rows[access.TeamMember](r.tx, table.Teams, c.ID); err != nil {
