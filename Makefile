@@ -15,7 +15,8 @@ DEMO    ?= demo-data
 PREFIX  ?= /usr/local
 
 # Go compiles a package anew for each set of flags, so the program, the tests and the tools all get the same.
-BUILDFLAGS         := -trimpath -gcflags=all=-dwarf=false
+# The commands and the tests of whole nodes only call the node's code, so inlining them would cost compile time and gain nothing.
+BUILDFLAGS         := -trimpath -gcflags=all=-dwarf=false "-gcflags=serasi/cmd/...=-dwarf=false -l" "-gcflags=serasi/node/tests/...=-dwarf=false -l"
 export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS)
 export CGO_ENABLED := 0
 export GO
@@ -64,7 +65,7 @@ check: $(LINTER)
 	@LINTER=$(LINTER) .ci/check $(SINCE)
 
 ## test: run all tests but the long ones
-## gate: run all tests that CI requires; its parts are gate-packages, gate-programs, gate-guide and gate-races
+## gate: run all tests that CI requires; its parts are gate-packages, gate-programs, gate-guide, gate-races and gate-sweeps
 ## proof: run every test with all its cases, which takes hours; its parts begin with prove-
 ## histories: run random histories of five nodes for the time HISTORY
 ## axe: check the accessibility of every page in each language, theme and width
@@ -123,7 +124,7 @@ bench: build
 	$(PROGRAM) bench cases
 	$(PROGRAM) bench search
 
-## bench-peers: compare with etcd, PostgreSQL and restic; PEERS=-h lists the flags
+## bench-peers: compare with etcd, PostgreSQL, restic and Syncthing; PEERS=-h lists the flags
 bench-peers: build
 	$(GO) build -o bin/sidebyside ./cmd/tools/sidebyside
 	bin/sidebyside -serasi $(PROGRAM) $(PEERS)

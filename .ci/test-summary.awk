@@ -18,7 +18,7 @@ function field(name,    rest) {
 	sub(/not tried, for want of /, "", missing)
 	if (!seen[missing]++) {
 		reasons = reasons (reasons ? "; " : "") missing
-		print "tests that need " missing >skips
+		print "tests that need " missing >>skips
 	}
 }
 END {

@@ -114,6 +114,7 @@ type board struct {
 	registry *link.Registry
 	sign     func([]byte) []byte
 	verify   func(node string, msg, sig []byte) bool
+	hasKey   func(node string) bool // may be nil
 	founded  func(node string) time.Time
 	now      func() time.Time
 	log      *slog.Logger
@@ -128,6 +129,7 @@ func newBoard(c Config, topic string, known []Statement, ring func(Statement)) *
 	d := &board{
 		topic: topic, self: c.Endpoint.Self(), registry: c.Endpoint.Registry(), sign: c.Sign, verify: c.Verify, now: c.Now, log: c.Log,
 		ring: func(Statement) {}, heard: make(chan []byte, digestsWaiting), entries: map[string]Statement{}, founded: c.Founded,
+		hasKey: c.HasKey,
 	}
 	for _, e := range known {
 		if err := d.merge(e); err != nil {
@@ -285,11 +287,14 @@ func (d *board) mergeAll(from string, found [][]byte) {
 		if err == nil {
 			err = d.merge(e)
 		}
-		if err != nil {
+		// The next exchange of digests brings again what cannot be checked yet.
+		if err != nil && !errors.Is(err, errNoKeyYet) {
 			d.log.Warn("an entry is left out", "topic", d.topic, "from", from, "err", err)
 		}
 	}
 }
+
+var errNoKeyYet = errors.New("the key of the entry's owner is not known yet")
 
 // merge keeps e if its owner signed it and it is newer. An entry of this node that is
 // newer than ours dates from before a restore: if the node has published since, merge
@@ -300,6 +305,9 @@ func (d *board) merge(e Statement) error {
 	}
 	if ours, have := d.of(e.Owner); have && ours.Version == e.Version && bytes.Equal(ours.Sig, e.Sig) {
 		return nil // gossip brings the same many times
+	}
+	if d.hasKey != nil && !d.hasKey(e.Owner) {
+		return errNoKeyYet
 	}
 	if len(e.Body) > MaxStatement || !d.verify(e.Owner, e.signed(d.topic), e.Sig) {
 		return fmt.Errorf("the entry is not signed by %s", e.Owner)

@@ -95,6 +95,8 @@ type Config struct {
 	// Verify says whether sig over msg is by an active sign key of node. It is
 	// called under memberlist's lock: it must be quick and must not call back.
 	Verify func(node string, msg, sig []byte) bool
+	// HasKey says whether Verify knows a key of node. A newcomer reaches members before it has read their keys. nil means always.
+	HasKey func(node string) bool
 	// Founded, if set, returns when node founded this federation, by its own clock, and zero for other
 	// members. Only a founder can bring its key from another federation. Its earlier statements are void.
 	Founded func(node string) time.Time

@@ -2,6 +2,9 @@ package federation_test
 
 import (
 	"bytes"
+	"log/slog"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -67,6 +70,36 @@ func testDirectoryMerge(t *testing.T) {
 	if got := string(all[0].entry("ANT")) + string(all[0].entry("GAU")); got != "fivetwo" || len(all[0].gossip.Directory()) != 2 {
 		t.Errorf("the directory is %q of %d", got, len(all[0].gossip.Directory()))
 	}
+}
+
+// A newcomer reaches the members before it has read their keys in the ledger.
+func TestAnEntryThatCannotBeCheckedYetIsNotCalledForged(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		all := ports(t, "SOE", "ANT")
+		var hasKey atomic.Bool
+		var log bytes.Buffer
+		c := all[0].config()
+		c.Log = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn}))
+		c.HasKey = func(string) bool { return hasKey.Load() }
+		c.Verify = func(id string, msg, sig []byte) bool { return hasKey.Load() && verify(id, msg, sig) }
+		all[0].open(t, c)
+		entry := federation.SignStatement(federation.Statement{Owner: "ANT", Version: 1, Body: []byte("40 beds")}, all[1].sign)
+		entries := [][]byte{federation.EncodeStatement(entry)}
+
+		all[0].gossip.Merge("ANT", entries)
+		if all[0].entry("ANT") != nil {
+			t.Error("an entry was kept unchecked")
+		}
+		hasKey.Store(true)
+		all[0].gossip.Merge("ANT", entries)
+		if all[0].entry("ANT") == nil {
+			t.Error("the entry was not kept once its key was known")
+		}
+		all[0].close(t)
+		if strings.Contains(log.String(), "left out") {
+			t.Errorf("the log warns: %s", &log)
+		}
+	})
 }
 
 // A node that lost its disk takes back its entry from the others, and one that

@@ -66,6 +66,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		importcmd.New(a).ImportCommand(),
 		reportcmd.New(a).ReportCommand(),
 		reportcmd.New(a).NationalCommand(),
+		federationcmd.New(a).QuestionCommand(),
 		privacycmd.New(a).AuditCommand(),
 		privacycmd.New(a).ErasureCommand(),
 		privacycmd.New(a).NoticeCommand(),

@@ -36,7 +36,7 @@ type powerTransfer struct{ from, to, id, handoff, note string }
 // With PROOF=1 there are 50 random presses.
 func TestCuttingThePowerInTheDemo(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	dir := filepath.Join(t.TempDir(), "demo")
 	out, stop := playDemo(t, demo.Options{Dir: dir})
 	defer func() {

@@ -47,7 +47,7 @@ func (s *screen) String() string {
 // port is taken, and the demo goes on.
 func TestDemoIsABalaiAtWork(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	dir := filepath.Join(t.TempDir(), "demo")
 	out, stop := playDemo(t, demo.Options{Dir: dir})
 	at := readDemo(t, dir)

@@ -18,7 +18,7 @@ import (
 
 func TestTheProgramsInTheGuideDeclineOneCaseAndTransferAnother(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	offer, answer := buildExample(t, "offer"), buildExample(t, "answer")
 	c := nodetest.Start(t, nil, "MGL", "SRK")
 	from, to := c.Of("MGL"), c.Of("SRK")
@@ -60,7 +60,7 @@ func TestTheProgramsInTheGuideDeclineOneCaseAndTransferAnother(t *testing.T) {
 
 func TestTheCurlLinesInTheGuideDeclineOneCaseAndTransferAnother(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	if _, err := exec.LookPath("curl"); err != nil {
 		t.Skip("not tried, for want of curl: the guide's transfer with curl")
 	}

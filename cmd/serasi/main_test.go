@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -66,6 +67,17 @@ func (s parallelSuite) Run() int {
 	defer os.RemoveAll(dir)
 	releases.Dir = dir
 	return s.M.Run()
+}
+
+// federations has a place for each long test that runs real nodes at the moment. Without a limit, fifty nodes would
+// share two cores, and take each other for dead.
+var federations = make(chan struct{}, max(3, runtime.NumCPU()))
+
+// parallelFederation is t.Parallel for a test that runs up to five nodes as processes.
+func parallelFederation(t *testing.T) {
+	t.Parallel()
+	federations <- struct{}{}
+	t.Cleanup(func() { <-federations })
 }
 
 // releases builds the programs of earlier releases.

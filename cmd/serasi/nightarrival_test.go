@@ -149,7 +149,7 @@ func (n neighbour) offersUntilAccepted(id string, to neighbour) (handoff, there 
 
 func TestANightArrivalInPapuaWithThreeOfFiveServersOff(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	const day = 24 * time.Hour
 	night := time.Now().Add(day).Truncate(day).Add(13*time.Hour + 20*time.Minute) // 22:20 in Papua, 20:20 in Surakarta
 	f, ctx := foundFiveProcesses(t, night), t.Context()

@@ -60,7 +60,7 @@ type onwardRun struct {
 
 func TestProtectionTravelsOverThreeBalai(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	f := foundFiveProcesses(t, time.Now())
 	f.must(f.CreateAllAccounts(t.Context(), f.Node("MGL")))
 	playOnward(f, [3]string{"SRK", "JYP", "MGL"})
@@ -69,7 +69,7 @@ func TestProtectionTravelsOverThreeBalai(t *testing.T) {
 // The previous release stands at each place of the route in turn.
 func TestProtectionTravelsBesideThePreviousRelease(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	commit := release.Previous(t)
 	before, route := releases.Program(t, commit), [3]string{"SRK", "MGL", "GWA"}
 	for _, older := range route {

@@ -105,8 +105,8 @@ func replayOptions(t *testing.T, dir string, written time.Time) demo.Options {
 // Balai upgrade one after another, and cases go on between them, both ways: what the
 // first of these nodes run is today's program, and the others still run the previous release.
 func TestReleasesSideBySide(t *testing.T) {
-	t.Parallel()
 	long.Test(t)
+	parallelFederation(t)
 	today, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

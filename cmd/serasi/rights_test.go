@@ -96,8 +96,8 @@ var asking = map[string]askingVerb{
 	"course add":     {access.RunCourses, "Pijat"},
 	"site list":      {domain.ReadStatus, ""},
 	"site check":     {domain.SetUp, "Manahan"},
-	"directory list": {domain.ReadStatus, ""},
-	"directory show": {domain.ReadStatus, "MGL"},
+	"directory list": {access.ReadDirectory, ""},
+	"directory show": {access.ReadDirectory, "MGL"},
 	"directory set":  {domain.SetUp, "--capabilities braille"},
 
 	"case goal":         {domain.WriteCase, "{c} --problem a --aim b --activity c --component K1 --base harian --from 2098-01-01 --until 2098-02-01"},
@@ -255,7 +255,8 @@ var aside = map[string]string{
 	"is for everybody, or about oneself":              "today certificate~show first-admin sign-in sign-out second-factor token~list token~new token~revoke letter~verify support",
 	"is tried by TestNotesOnAHandoffBetweenRealNodes": `handoff~note`,
 
-	"takes a circular: see the script circular": "circular~file circular~publish circular~sign circular~withdraw",
+	"takes a circular: see the script circular": "circular~file circular~show circular~publish circular~sign circular~withdraw",
+	"see TestAQuestionFromTheCommandLine":       "question~ask",
 
 	"works on the credentials of systemd, as root": `root-key~show root-key~protect root-key~enter
 		root-key~ask-at-console root-key~unseal root-key~upgrade`,

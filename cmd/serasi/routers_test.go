@@ -140,7 +140,7 @@ func emptyInternet(t *testing.T, tools ...string) *internet {
 	t.Helper()
 	long.Test(t)
 	hosts.Need(t, tools...)
-	t.Parallel()
+	parallelFederation(t)
 	d := &demo.Cluster{App: cli.Silent(), Dir: t.TempDir(), Processes: map[string]*demo.Process{}}
 	d.State = &demo.State{Password: demo.NewPassword()}
 	w := &internet{Load: &bench.Load{Fleet: &bench.Fleet{Cluster: d, Seats: 5}}, t: t, sites: map[string]site{}}

@@ -23,7 +23,7 @@ import (
 // that another balai is responsible for. Whoever sits at the terminal only answers.
 func TestTrialFederation(t *testing.T) {
 	long.Test(t)
-	t.Parallel()
+	parallelFederation(t)
 	laptop := &typist{t: t, dir: t.TempDir()}
 	typeTrial(t, laptop, laptop)
 }

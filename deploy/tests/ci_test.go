@@ -19,7 +19,7 @@ if [[ $line = gotestsum* ]]; then
 fi
 [[ -z $FAIL || ! $line =~ $FAIL ]] || exit 1
 case $line in
-sleep* | micromamba*) exit 1 ;;
+sleep*) exit 1 ;;
 'go list -f'*) printf 'serasi/a/same\nserasi/b/same\nserasi/slow\n' ;;
 'go install -ldflags'*) name=${line##*/}; cp "$0" "$GOBIN/${name%@*}" ;;
 'npm ci'*) mkdir -p node_modules/.bin; cp "$0" node_modules/.bin/tsc; cp "$0" node_modules/.bin/biome ;;
@@ -30,14 +30,15 @@ esac
 func ciCheckout(t *testing.T) string {
 	dir := t.TempDir()
 	const copyScripts = `set -e
-		tar c Makefile .ci deploy/*.sh cmd/serasi/internal/cli/buildinfo federation/federationpb node/tests/browser/guide_test.go | tar x -C "$0"
+		tar c Makefile .ci deploy/*.sh cmd/serasi/internal/cli/buildinfo federation/federationpb \
+			node/tests/{browser,integration,journeys,leaks}/*_test.go deploy/tests/*_test.go | tar x -C "$0"
 		cd "$0"
 		mkdir bin replication
 		echo 'exec go dist' >deploy/dist.sh
-		for name in go gofmt apt-get dpkg debootstrap curl npm micromamba sleep serasi; do printf %s "$1" >bin/$name; done
+		for name in go gofmt apt-get dpkg debootstrap curl npm sleep serasi; do printf %s "$1" >bin/$name; done
 		chmod +x bin/*
 		git init -q`
-	tool(t, "..", "sh", "-c", copyScripts, dir, standIn)
+	tool(t, "..", "bash", "-c", copyScripts, dir, standIn)
 	return dir
 }
 
@@ -54,6 +55,7 @@ func TestCIPassesOnlyIfEveryCheckDoes(t *testing.T) {
 		"package test":  {"^gotestsum.*b/same", "", "s: test.", false},
 		"long test":     {"^gotestsum.*serasi/slow.*[(]TestSweep[)]", "", "s: gate.", false},
 		"program test":  {"^gotestsum.*serasi/deploy", "", "s: test; gate.", false},
+		"sweep":         {"^gotestsum.* -run .TestHistories", "", "s: gate.", false},
 		"race":          {"^gotestsum.* -race", "", "s: gate.", false},
 		"package":       {"^go dist", "", "s: gate.", false},
 		"tool's build":  {"^go install -ldflags.*golangci", "", "s: lint.", false},
@@ -64,16 +66,43 @@ func TestCIPassesOnlyIfEveryCheckDoes(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			dir := ciCheckout(t)
-			ci := exec.CommandContext(t.Context(), filepath.Join(dir, ".ci", "run"))
-			ci.Env = []string{"PATH=" + dir + "/bin:" + os.Getenv("PATH"), "TMPDIR=" + dir, "FAIL=" + tt.fail, "RESULT=" + tt.result}
-			out, err := ci.CombinedOutput()
-			lines := strings.Split(strings.TrimSpace(string(out)), "\n")
-			last := lines[len(lines)-1]
+			last, err := runCI(t, "FAIL="+tt.fail, "RESULT="+tt.result)
 			isHonest := (err == nil) == tt.passes && strings.HasPrefix(last, "== passed") == tt.passes
 			if !isHonest || !strings.Contains(last, tt.lastLine) {
-				t.Errorf("ended with %v, want %q in the last line:\n%s", err, tt.lastLine, out)
+				t.Errorf("ended with %v, want %q in the last line: %s", err, tt.lastLine, last)
 			}
 		})
 	}
+}
+
+func TestCINamesEachPartThatItHadNoTimeToBegin(t *testing.T) {
+	long.Test(t)
+	last, err := runCI(t, "BEGIN_BY=1")
+	if err != nil {
+		t.Fatalf("ended with %v: %s", err, last)
+	}
+	for _, part := range []string{"gate-packages", "the long tests of cmd/serasi", "./replication/...", "TestHistories", "TestEveryPage"} {
+		if !strings.Contains(last, part+", for want of time") {
+			t.Errorf("the last line does not name %s: %s", part, last)
+		}
+	}
+}
+
+func TestCIRunsTheShortTestsHoweverLateItIs(t *testing.T) {
+	long.Test(t)
+	last, err := runCI(t, "BEGIN_BY=1", "FAIL=^gotestsum.*b/same")
+	if err == nil || !strings.Contains(last, "s: test.") {
+		t.Errorf("ended with %v: %s", err, last)
+	}
+}
+
+// runCI runs .ci/run with the stand-ins, and returns its last line.
+func runCI(t *testing.T, environment ...string) (string, error) {
+	dir := ciCheckout(t)
+	ci := exec.CommandContext(t.Context(), filepath.Join(dir, ".ci", "run"))
+	ci.Env = append(environment, "PATH="+dir+"/bin:"+os.Getenv("PATH"), "TMPDIR="+dir)
+	out, err := ci.CombinedOutput()
+	t.Logf("%s", out)
+	lines := strings.Split(strings.TrimSpace(string(out)), "\n")
+	return lines[len(lines)-1], err
 }

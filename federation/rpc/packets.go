@@ -15,8 +15,8 @@ import (
 )
 
 // maxHandoffID is the most hex digits in the name under which another balai requests a file. The name may combine
-// the ids of a transfer, of one part of its case file, and of a document.
-const maxHandoffID = 66
+// the ids of a transfer, of one part of its case file, and of 28 documents.
+const maxHandoffID = 930
 
 // A Packet is a file that this node has opened in order to send it to another member, such as an encrypted case file.
 type Packet struct {

@@ -1675,6 +1675,30 @@ func (c *Client) FirstLink(ctx context.Context, in FirstLinkInput) (AccountLink,
 	return call[AccountLink](ctx, c, Request{Method: "POST", Path: "/api/v1/first-link", Body: in})
 }
 
+// GetFlows calls GET /api/v1/flows.
+// Handoffs between all balai by week or month and by route, with their reasons and times.
+func (c *Client) GetFlows(ctx context.Context, q GetFlowsQuery) (FlowSummary, error) {
+	return call[FlowSummary](ctx, c, Request{Method: "GET", Path: "/api/v1/flows", Query: values(q)})
+}
+
+// DownloadFlows calls GET /api/v1/flows/file.
+// The same as CSV.
+func (c *Client) DownloadFlows(ctx context.Context, q DownloadFlowsQuery) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/flows/file", Query: values(q)})
+}
+
+// ListOpenFlows calls GET /api/v1/flows/open.
+// Each open handoff between any two balai, the oldest first; nothing leads to a person or a case.
+func (c *Client) ListOpenFlows(ctx context.Context, q ListOpenFlowsQuery) (Page[OpenFlow], error) {
+	return call[Page[OpenFlow]](ctx, c, Request{Method: "GET", Path: "/api/v1/flows/open", Query: values(q)})
+}
+
+// DownloadOpenFlows calls GET /api/v1/flows/open/file.
+// The same as CSV.
+func (c *Client) DownloadOpenFlows(ctx context.Context) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/flows/open/file"})
+}
+
 // ListFormDrafts calls GET /api/v1/form-drafts.
 // The forms that are being edited.
 func (c *Client) ListFormDrafts(ctx context.Context) (Page[FormDraft], error) {
@@ -1793,6 +1817,12 @@ func (c *Client) DepartGroup(ctx context.Context, id string, in GroupStep) (Hand
 // Announce the journey of several people with when, form.handedBy and text; 202.
 func (c *Client) PlanGroup(ctx context.Context, id string, in GroupStep) (HandoffGroup, error) {
 	return call[HandoffGroup](ctx, c, Request{Method: "POST", Path: "/api/v1/groups/" + segment(id) + "/plan", Body: in})
+}
+
+// ListHandoffChanges calls GET /api/v1/handoff-changes.
+// Handoffs that have changed after a cursor; waits if none has. 409 if a restore has voided the cursor.
+func (c *Client) ListHandoffChanges(ctx context.Context, q ListHandoffChangesQuery) (HandoffChanges, error) {
+	return call[HandoffChanges](ctx, c, Request{Method: "GET", Path: "/api/v1/handoff-changes", Query: values(q)})
 }
 
 // ListHandoffs calls GET /api/v1/handoffs.
@@ -2348,7 +2378,7 @@ func (c *Client) GetLatestCountry(ctx context.Context) (Country, error) {
 }
 
 // GetCountry calls GET /api/v1/national/{month}.
-// The whole country in one month: sums, trend, routes, and who is missing.
+// The whole country in one month, quarter or year: sums, trend, routes, and who is missing.
 func (c *Client) GetCountry(ctx context.Context, month string) (Country, error) {
 	return call[Country](ctx, c, Request{Method: "GET", Path: "/api/v1/national/" + segment(month)})
 }
@@ -2939,6 +2969,54 @@ func (c *Client) PassPublicRequest(ctx context.Context, id string, version uint6
 // Write to the asker, or give an appointment.
 func (c *Client) ReplyToPublicRequest(ctx context.Context, id string, version uint64, in WriteBack) (PublicRequest, error) {
 	return call[PublicRequest](ctx, c, Request{Method: "POST", Path: "/api/v1/public-requests/" + segment(id) + "/reply", IfMatch: ETag(version), Body: in})
+}
+
+// ListQuestionAttributes calls GET /api/v1/question-attributes.
+// What a question can use beside its period.
+func (c *Client) ListQuestionAttributes(ctx context.Context) (Page[CaseAttribute], error) {
+	return call[Page[CaseAttribute]](ctx, c, Request{Method: "GET", Path: "/api/v1/question-attributes"})
+}
+
+// ProposeQuestion calls POST /api/v1/question-papers.
+// What officers sign to ask all balai a question; hand each signature in with signCircular.
+func (c *Client) ProposeQuestion(ctx context.Context, in NewQuestion) (CircularPaper, error) {
+	return call[CircularPaper](ctx, c, Request{Method: "POST", Path: "/api/v1/question-papers", Body: in})
+}
+
+// ListQuestions calls GET /api/v1/questions.
+// Questions to all balai: the built-in one, and then the newest first.
+func (c *Client) ListQuestions(ctx context.Context) (Page[AskedQuestion], error) {
+	return call[Page[AskedQuestion]](ctx, c, Request{Method: "GET", Path: "/api/v1/questions"})
+}
+
+// GetQuestion calls GET /api/v1/questions/{question}.
+// The sum of the answers, and where each balai stands.
+func (c *Client) GetQuestion(ctx context.Context, question string) (QuestionResult, error) {
+	return call[QuestionResult](ctx, c, Request{Method: "GET", Path: "/api/v1/questions/" + segment(question)})
+}
+
+// AgreeToAnswer calls POST /api/v1/questions/{question}/agreement.
+// Send that answer, and that of each later round.
+func (c *Client) AgreeToAnswer(ctx context.Context, question string, in AgreeToAnswerInput) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/questions/" + segment(question) + "/agreement", Body: in}, nil)
+}
+
+// DownloadQuestion calls GET /api/v1/questions/{question}/file.
+// That sum as CSV.
+func (c *Client) DownloadQuestion(ctx context.Context, question string) (io.ReadCloser, error) {
+	return c.Stream(ctx, Request{Method: "GET", Path: "/api/v1/questions/" + segment(question) + "/file"})
+}
+
+// GetOwnAnswer calls GET /api/v1/questions/{question}/own.
+// What this balai has answered, or would answer.
+func (c *Client) GetOwnAnswer(ctx context.Context, question string) (OwnAnswer, error) {
+	return call[OwnAnswer](ctx, c, Request{Method: "GET", Path: "/api/v1/questions/" + segment(question) + "/own"})
+}
+
+// RefuseToAnswer calls POST /api/v1/questions/{question}/refusal.
+// Refuse to answer, or stop answering.
+func (c *Client) RefuseToAnswer(ctx context.Context, question string) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/questions/" + segment(question) + "/refusal"}, nil)
 }
 
 // Register calls POST /api/v1/registrations.

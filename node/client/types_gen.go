@@ -128,6 +128,11 @@ type AffectedOut struct {
 	Items    []Affected `json:"items"`
 }
 
+// AgreeToAnswerInput is the schema AgreeToAnswerInBody of the OpenAPI document.
+type AgreeToAnswerInput struct {
+	Hash string `json:"hash"` // That of the answer as getOwnAnswer has shown it
+}
+
 // AgreementScan is the schema AgreementScan of the OpenAPI document.
 type AgreementScan struct {
 	ID    string    `json:"id"`
@@ -284,10 +289,33 @@ type AnswerInquiryInput struct {
 	Text   string `json:"text,omitempty"`  // Conditions, or advice
 }
 
+// AnswerRow is the schema AnswerRow of the OpenAPI document.
+type AnswerRow struct {
+	Group AttributeValue `json:"group"`
+	Total CountRange     `json:"total"`
+	Cells []CountRange   `json:"cells,omitempty"` // One for each column
+}
+
+// AnswerTable is the schema AnswerTable of the OpenAPI document.
+type AnswerTable struct {
+	Total   CountRange  `json:"total"`
+	Rows    []AnswerRow `json:"rows,omitempty"`    // By the first attribute. Of the built-in question: the residents
+	Columns []AnswerRow `json:"columns,omitempty"` // By the second attribute
+	Unnamed *CountRange `json:"unnamed,omitempty"` // The range of each group that is not listed, because no balai has named it
+}
+
 // AnsweredDoses is the schema AnsweredDoses of the OpenAPI document.
 type AnsweredDoses struct {
 	Answered int `json:"answered"`
 	Left     int `json:"left"` // One call answers the oldest 2,000; repeat it for these
+}
+
+// AnsweringBalai is the schema AnsweringBalai of the OpenAPI document.
+type AnsweringBalai struct {
+	Code   string    `json:"code"`
+	State  string    `json:"state"`
+	At     time.Time `json:"at,omitzero"`      // When it counted or refused
+	Silent bool      `json:"silent,omitempty"` // Its server does not answer now
 }
 
 // App is the schema App of the OpenAPI document.
@@ -483,6 +511,22 @@ type Asked struct {
 // AskedAnswers is the schema AskedAnswers of the OpenAPI document.
 type AskedAnswers struct {
 	Values map[string][]string `json:"values"` // By the key of the field, a list even of one
+}
+
+// AskedQuestion is the schema AskedQuestion of the OpenAPI document.
+type AskedQuestion struct {
+	ID       string    `json:"id"` // That of its circular, if it is not the built-in one
+	Title    string    `json:"title"`
+	Made     time.Time `json:"made,omitzero"`
+	State    string    `json:"state"`
+	Filter   string    `json:"filter"` // As in countCases, such as served=2026-11&sex=P&by=age-group
+	Repeat   string    `json:"repeat"`
+	Period   string    `json:"period,omitempty"`  // The months of the present round. Without it, the people in care on the day of each answer
+	Filters  []string  `json:"filters,omitempty"` // The other conditions in words
+	By       []string  `json:"by,omitempty"`      // The labels of the rows' and the columns' attribute
+	Answered int       `json:"answered"`          // Balai that are in the sum
+	Expected int       `json:"expected"`
+	Own      string    `json:"own,omitempty"` // The state of this balai, while the question is open
 }
 
 // AskedSection is the schema AskedSection of the OpenAPI document.
@@ -1253,7 +1297,7 @@ type Circle struct {
 // Circular is the schema Circular of the OpenAPI document.
 type Circular struct {
 	ID         string        `json:"id"`
-	Kind       string        `json:"kind"`    // form, laws, holidays, services or withdrawal; a later release may know more
+	Kind       string        `json:"kind"`    // form, laws, holidays, services, question or withdrawal; a later release may know more
 	Name       string        `json:"name"`    // The code of the form, the year of the holidays, the id of what is withdrawn, or the kind
 	Version    int           `json:"version"` // Counts up for each kind and name
 	Made       time.Time     `json:"made"`
@@ -1276,6 +1320,13 @@ type CircularPaper struct {
 	Approval   *OfficerApproval `json:"approval,omitempty"`
 }
 
+// CircularReach is the schema CircularReach of the OpenAPI document.
+type CircularReach struct {
+	Have    []string `json:"have"`
+	Lack    []string `json:"lack,omitempty"`
+	Unknown []string `json:"unknown,omitempty"` // They have stated nothing, or their release states only that they differ
+}
+
 // CircularSignature is the schema CircularSignature of the OpenAPI document.
 type CircularSignature struct {
 	Approval OfficerApproval `json:"approval"`
@@ -1285,7 +1336,7 @@ type CircularSignature struct {
 
 // CircularText is the schema CircularText of the OpenAPI document.
 type CircularText struct {
-	Kind     string    `json:"kind"`    // form, laws, holidays, services or withdrawal; a later release may know more
+	Kind     string    `json:"kind"`    // form, laws, holidays, services, question or withdrawal; a later release may know more
 	Name     string    `json:"name"`    // The code of the form, the year of the holidays, the id of what is withdrawn, or the kind
 	Version  int       `json:"version"` // Counts up for each kind and name
 	Made     time.Time `json:"made"`
@@ -1296,7 +1347,7 @@ type CircularText struct {
 // CircularView is the schema CircularView of the OpenAPI document.
 type CircularView struct {
 	ID         string          `json:"id"`
-	Kind       string          `json:"kind"`    // form, laws, holidays, services or withdrawal; a later release may know more
+	Kind       string          `json:"kind"`    // form, laws, holidays, services, question or withdrawal; a later release may know more
 	Name       string          `json:"name"`    // The code of the form, the year of the holidays, the id of what is withdrawn, or the kind
 	Version    int             `json:"version"` // Counts up for each kind and name
 	Made       time.Time       `json:"made"`
@@ -1313,9 +1364,11 @@ type CircularView struct {
 	Laws       []Law           `json:"laws,omitempty"`
 	Holidays   []Holiday       `json:"holidays,omitempty"`
 	Services   []CatalogueLine `json:"services,omitempty"`
+	Question   *CountQuestion  `json:"question,omitempty"`
 	Changes    []FormChange    `json:"changes,omitempty"` // Of a form: against the version before, or the program's
 	InUse      string          `json:"inUse,omitempty"`   // Of a form: the version that new cases get here today
 	File       []byte          `json:"file"`
+	Reach      *CircularReach  `json:"reach,omitempty"` // Of one that is in force
 }
 
 // Circulars is the schema Circulars of the OpenAPI document.
@@ -1638,6 +1691,18 @@ type CountFigure struct {
 	People int     `json:"people"` // How many it rests on. An average of nobody is not known
 }
 
+// CountQuestion is the schema CountQuestion of the OpenAPI document.
+type CountQuestion struct {
+	Filter string `json:"filter"` // As in countCases, such as served=2026-11&sex=P&by=age-group
+	Repeat string `json:"repeat"`
+}
+
+// CountRange is the schema CountRange of the OpenAPI document.
+type CountRange struct {
+	Low  int `json:"low"`
+	High int `json:"high"` // Equal to low if the count is exact
+}
+
 // CountRow is the schema CountRow of the OpenAPI document.
 type CountRow struct {
 	Group AttributeValue `json:"group"`
@@ -1704,6 +1769,7 @@ type CountryBalai struct {
 	Jumps    bool                    `json:"jumps,omitempty"` // It does not begin where its month before ended; it counts all the same
 	Figures  map[string]CountryCount `json:"figures,omitempty"`
 	Before   bool                    `json:"before,omitempty"` // It is missing because the month ended before it began with SERASI
+	Lacks    []string                `json:"lacks,omitempty"`  // Of a quarter or a year: its months that are not in the figures
 }
 
 // CountryColumn is the schema CountryColumn of the OpenAPI document.
@@ -1730,6 +1796,7 @@ type CountryRoute struct {
 	From   string `json:"from"` // Its name
 	To     string `json:"to"`
 	People int    `json:"people"`
+	Least  bool   `json:"least,omitempty"` // Of a quarter or a year: some month does not name this route, so it may have more
 }
 
 // CountrySum is the schema CountrySum of the OpenAPI document.
@@ -2190,7 +2257,7 @@ type DeviceWait struct {
 
 // DirectoryQuery is the query of [Client.Directory].
 type DirectoryQuery struct {
-	Q string `url:"q"` // Words of its name now or before, abbreviation, code or place
+	Q string `url:"q"` // Words of its name now or before, abbreviation, code or place, or of what it offers
 }
 
 // Discharge is the schema Discharge of the OpenAPI document.
@@ -2337,6 +2404,14 @@ type Double struct {
 // DownloadCountryQuery is the query of [Client.DownloadCountry].
 type DownloadCountryQuery struct {
 	Format string `url:"format"`
+}
+
+// DownloadFlowsQuery is the query of [Client.DownloadFlows].
+type DownloadFlowsQuery struct {
+	By      string `url:"by"`
+	Until   string `url:"until"` // A day of the last period; without it: today
+	Periods *int   `url:"periods"`
+	Kind    string `url:"kind"` // Without it: both
 }
 
 // DownloadReportQuery is the query of [Client.DownloadReport].
@@ -2929,6 +3004,67 @@ type Flow struct {
 	Hidden   bool   `json:"hidden,omitempty"`
 }
 
+// FlowFigures is the schema FlowFigures of the OpenAPI document.
+type FlowFigures struct {
+	Offered    CountRange `json:"offered"`
+	Accepted   CountRange `json:"accepted"`
+	Declined   CountRange `json:"declined"` // Also with the advice to ask another balai
+	HandedOver CountRange `json:"handedOver"`
+	ToAnswer   *FlowTimes `json:"toAnswer,omitempty"`   // From the offer until it was accepted or declined
+	ToHandover *FlowTimes `json:"toHandover,omitempty"` // From the offer until the handover
+}
+
+// FlowPeriod is the schema FlowPeriod of the OpenAPI document.
+type FlowPeriod struct {
+	From       string     `json:"from"`
+	Offered    CountRange `json:"offered"`
+	Accepted   CountRange `json:"accepted"`
+	Declined   CountRange `json:"declined"` // Also with the advice to ask another balai
+	HandedOver CountRange `json:"handedOver"`
+	ToAnswer   *FlowTimes `json:"toAnswer,omitempty"`   // From the offer until it was accepted or declined
+	ToHandover *FlowTimes `json:"toHandover,omitempty"` // From the offer until the handover
+}
+
+// FlowReason is the schema FlowReason of the OpenAPI document.
+type FlowReason struct {
+	Step   string     `json:"step"` // decline, withdraw, cancel or report
+	Reason string     `json:"reason"`
+	Count  CountRange `json:"count"`
+}
+
+// FlowRoute is the schema FlowRoute of the OpenAPI document.
+type FlowRoute struct {
+	From       string     `json:"from"`
+	To         string     `json:"to"`
+	Offered    CountRange `json:"offered"`
+	Accepted   CountRange `json:"accepted"`
+	Declined   CountRange `json:"declined"` // Also with the advice to ask another balai
+	HandedOver CountRange `json:"handedOver"`
+	ToAnswer   *FlowTimes `json:"toAnswer,omitempty"`   // From the offer until it was accepted or declined
+	ToHandover *FlowTimes `json:"toHandover,omitempty"` // From the offer until the handover
+}
+
+// FlowSummary is the schema FlowSummary of the OpenAPI document.
+type FlowSummary struct {
+	AsOf    time.Time    `json:"asOf,omitzero"`    // When this node last heard the ledger's leader; absent if it has not since its start
+	Behind  bool         `json:"behind,omitempty"` // That is over a minute ago, so later steps may be missing
+	By      string       `json:"by"`
+	From    string       `json:"from"`
+	Until   string       `json:"until"` // The last day of the last period
+	Exact   bool         `json:"exact"` // Otherwise each count is a band of five, and routes and reasons with fewer than five are left out
+	Open    CountRange   `json:"open"`  // Handoffs that are open now
+	Total   FlowFigures  `json:"total"`
+	Periods []FlowPeriod `json:"periods"` // Oldest first
+	Routes  []FlowRoute  `json:"routes"`  // The one with the most offers first
+	Reasons []FlowReason `json:"reasons"` // The most frequent first
+}
+
+// FlowTimes is the schema FlowTimes of the OpenAPI document.
+type FlowTimes struct {
+	Median  int64 `json:"median"`
+	Longest int64 `json:"longest"`
+}
+
 // Following is the schema Following of the OpenAPI document.
 type Following struct {
 	Leader     string      `json:"leader,omitempty"`
@@ -3150,6 +3286,14 @@ type GetFieldChangesQuery struct {
 type GetFieldPhoneQuery struct {
 	Cursor string `url:"cursor"` // next of the page before
 	Limit  *int   `url:"limit"`
+}
+
+// GetFlowsQuery is the query of [Client.GetFlows].
+type GetFlowsQuery struct {
+	By      string `url:"by"`
+	Until   string `url:"until"` // A day of the last period; without it: today
+	Periods *int   `url:"periods"`
+	Kind    string `url:"kind"` // Without it: both
 }
 
 // GetImportTemplateQuery is the query of [Client.GetImportTemplate].
@@ -3403,6 +3547,12 @@ type Handoff struct {
 	Merger       bool              `json:"merger,omitempty"`      // The sender has merged into the destination, and the nodes take the steps themselves
 	Family       []FamilyMember    `json:"family,omitempty"`      // Relatives whose case or offer you may read; not in lists
 	Carers       []DistantCarer    `json:"carers,omitempty"`      // Of a child, if other balai serve them; not in lists
+}
+
+// HandoffChanges is the schema HandoffChanges of the OpenAPI document.
+type HandoffChanges struct {
+	Items  []Handoff `json:"items"`  // Each as it is now, as in listHandoffs; the one that changed last comes last
+	Cursor string    `json:"cursor"` // Pass it as after in the next call
 }
 
 // HandoffGroup is the schema HandoffGroup of the OpenAPI document.
@@ -4468,6 +4618,13 @@ type ListFieldPhonesQuery struct {
 	Limit  *int   `url:"limit"`
 }
 
+// ListHandoffChangesQuery is the query of [Client.ListHandoffChanges].
+type ListHandoffChangesQuery struct {
+	After string `url:"after"` // cursor of the last answer. Without it, the answer comes at once and has only the present cursor
+	Wait  *int   `url:"wait"`  // Seconds
+	Limit *int   `url:"limit"`
+}
+
 // ListHandoffsQuery is the query of [Client.ListHandoffs].
 type ListHandoffsQuery struct {
 	Box    string `url:"box"`   // Without it: both
@@ -4551,6 +4708,12 @@ type ListNotesQuery struct {
 // ListNumber is the schema ListNumber of the OpenAPI document.
 type ListNumber struct {
 	Number string `json:"number"`
+}
+
+// ListOpenFlowsQuery is the query of [Client.ListOpenFlows].
+type ListOpenFlowsQuery struct {
+	Cursor string `url:"cursor"` // next of the page before
+	Limit  *int   `url:"limit"`
 }
 
 // ListOpenHandoffsQuery is the query of [Client.ListOpenHandoffs].
@@ -5377,6 +5540,13 @@ type NewProposal struct {
 	Programme string   `json:"programme"` // PKH, Sembako, PBI-JK, DTSEN, nik, ktp, kk, akta, ..., or one that the balai added
 }
 
+// NewQuestion is the schema NewQuestion of the OpenAPI document.
+type NewQuestion struct {
+	Filter string `json:"filter,omitempty"` // As in countCases, with the attributes of listQuestionAttributes and served
+	Repeat string `json:"repeat"`
+	Title  string `json:"title"` // What the heads read
+}
+
 // NewRestriction is the schema NewRestriction of the OpenAPI document.
 type NewRestriction struct {
 	Why string `json:"why"` // At least 10 characters
@@ -5654,6 +5824,19 @@ type OpenDose struct {
 	Medicines int       `json:"medicines"`
 }
 
+// OpenFlow is the schema OpenFlow of the OpenAPI document.
+type OpenFlow struct {
+	Kind     string    `json:"kind"`
+	From     string    `json:"from"`
+	To       string    `json:"to"`
+	Stage    string    `json:"stage"`
+	Offered  time.Time `json:"offered"`          // To the minute
+	Age      int64     `json:"age"`              // Seconds since then
+	Awaited  string    `json:"awaited"`          // delivery, reading, answer, reply, place, departure, handover, cancellation, start, outcome or closing
+	WaitsFor string    `json:"waitsFor"`         // The balai that must do that
+	Silent   bool      `json:"silent,omitempty"` // The server of that balai does not answer
+}
+
 // OpenHandoff is the schema OpenHandoff of the OpenAPI document.
 type OpenHandoff struct {
 	ID        string    `json:"id"`
@@ -5796,6 +5979,14 @@ type Overview struct {
 type OwedData struct {
 	To    []string  `json:"to,omitempty"`   // Absent if a case is confidential
 	Until time.Time `json:"until,omitzero"` // From then on it can be confirmed all the same. Absent: only once all has arrived
+}
+
+// OwnAnswer is the schema OwnAnswer of the OpenAPI document.
+type OwnAnswer struct {
+	State  string       `json:"state"`
+	At     time.Time    `json:"at,omitzero"`      // Of its last answer, or of its refusal
+	Answer *AnswerTable `json:"answer,omitempty"` // What has left; before an agreement, what would leave. Absent if it cannot count that
+	Hash   string       `json:"hash,omitempty"`   // Agreeing to that answer needs it
 }
 
 // OwnLaw is the schema OwnLaw of the OpenAPI document.
@@ -6495,6 +6686,24 @@ type Question struct {
 	Residential  bool     `json:"residential,omitempty"` // Needs a place to live
 	Urgency      string   `json:"urgency"`
 	Region       string   `json:"region,omitempty"` // Kab/kota of origin
+}
+
+// QuestionResult is the schema QuestionResult of the OpenAPI document.
+type QuestionResult struct {
+	ID       string           `json:"id"` // That of its circular, if it is not the built-in one
+	Title    string           `json:"title"`
+	Made     time.Time        `json:"made,omitzero"`
+	State    string           `json:"state"`
+	Filter   string           `json:"filter"` // As in countCases, such as served=2026-11&sex=P&by=age-group
+	Repeat   string           `json:"repeat"`
+	Period   string           `json:"period,omitempty"`  // The months of the present round. Without it, the people in care on the day of each answer
+	Filters  []string         `json:"filters,omitempty"` // The other conditions in words
+	By       []string         `json:"by,omitempty"`      // The labels of the rows' and the columns' attribute
+	Answered int              `json:"answered"`          // Balai that are in the sum
+	Expected int              `json:"expected"`
+	Own      string           `json:"own,omitempty"` // The state of this balai, while the question is open
+	Sum      *AnswerTable     `json:"sum,omitempty"` // Of the balai that have answered, and of no other. Absent if none has
+	Balai    []AnsweringBalai `json:"balai"`         // Empty unless the question is open
 }
 
 // Queued is the schema Queued of the OpenAPI document.
@@ -8771,6 +8980,7 @@ type Watched struct {
 	Closed    bool            `json:"closed,omitempty"`   // Nobody can dial it
 	Carriers  []string        `json:"carriers,omitempty"` // Members that pass on its connections
 	Late      int             `json:"late,omitempty"`     // Handoffs to it that are late
+	Waiting   int             `json:"waiting,omitempty"`  // Open handoffs between all balai in which the next step is its own
 	Stated    time.Time       `json:"stated,omitzero"`    // When it signed its figures, by its own clock
 	Vitals    *Vitals         `json:"vitals,omitempty"`   // Absent if it says nothing of itself yet
 	Ready     *bool           `json:"ready,omitempty"`    // Its whole readiness list holds; absent if that is not known

@@ -3,6 +3,9 @@ package domain
 import (
 	"slices"
 	"time"
+
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // State is where a case stands at one balai. The numbers are stored: add at the
@@ -187,6 +190,11 @@ type Case struct {
 	TakesAddenda bool `json:"-"` // it was handed over, and is open for an Actor with FromField; not stored
 }
 
+var CasesTable = stored.Table[Case]{Name: table.Cases}
+
+// HandlesTable gives the case that has a handle in the ledger.
+var HandlesTable = stored.Table[CaseID]{Name: table.Handles}
+
 // Move returns c taken to next. Repeating a step changes nothing.
 //
 // The error is Conflict if c stands elsewhere, and Invalid if no case ever goes
@@ -315,6 +323,8 @@ type Note struct {
 	Version      uint64    `json:"version"`
 }
 
+var NotesTable = stored.Table[Note]{Name: table.Notes}
+
 // Veiled is n for those who may know only that it is there.
 func (n Note) Veiled() Note {
 	return Note{
@@ -370,6 +380,8 @@ type Document struct {
 	SentWith HandoffID `json:"sentWith,omitempty" doc:"The handoff under which it did"`
 }
 
+var DocumentsTable = stored.Table[Document]{Name: table.Documents}
+
 // A Consent is one tick of form F4: processing, or sharing with one recipient.
 type Consent struct {
 	ID        ConsentID `json:"id"`
@@ -399,6 +411,8 @@ type Consent struct {
 	NeedsGuardian bool      `json:"needsGuardian,omitempty" doc:"A child gave it alone, so it allows nothing"`
 	Lapses        time.Time `json:"lapses,omitzero" doc:"It was given for a child, and ends then because the person has become an adult"`
 }
+
+var ConsentsTable = stored.Table[Consent]{Name: table.Consents}
 
 // Outline is what somebody needs of c to withdraw it, and nothing that was written.
 func (c Consent) Outline() Consent {

@@ -1,6 +1,11 @@
 package domain
 
-import "time"
+import (
+	"time"
+
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
 
 // A Verdict is what a person said about two cases that may be of one person. No
 // program ever says it.
@@ -25,6 +30,8 @@ type PairDecision struct {
 	At      time.Time   `json:"at"`
 	Past    []Judgement `json:"past,omitempty"` // oldest first
 }
+
+var DecisionsTable = stored.Table[PairDecision]{Name: table.Decisions}
 
 // A Judgement is what somebody says about two cases.
 type Judgement struct {

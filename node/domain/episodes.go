@@ -4,9 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // PersonOf reads the person of a case: what was written down with it, and with those of their
@@ -87,7 +84,7 @@ func EpisodesIncludingConfidential(tx Tx, c Case) (Episodes, error) {
 
 func episodeOf(tx Tx, c Case) (episode, error) {
 	var own Person
-	if _, err := tx.Get(table.Persons, string(c.ID), string(c.Person), &own); err != nil {
+	if _, err := PersonsTable.Get(tx, c.ID, c.Person, &own); err != nil {
 		return episode{}, fmt.Errorf("read the person of case %s: %w", c.ID, err)
 	}
 	return episode{c, own}, nil
@@ -143,7 +140,7 @@ func (all Episodes) Decisions(tx Tx, known func(Case) bool) (newest []PairDecisi
 		if known != nil && !known(e.Case) {
 			continue
 		}
-		rows, err := stored.Rows[PairDecision](tx, table.Decisions, e.Case.ID)
+		rows, err := DecisionsTable.Rows(tx, e.Case.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -115,7 +115,7 @@ func (g *GuardedTx) judge(act Action, c *Case, missing error) error {
 // Listed opens a case for a row of a list, if act may be done to it. The trail has one line for the
 // whole list, which covers the case if its file is read: see Shows. ok is false of every other case, and of one that is not there.
 func (g *GuardedTx) Listed(act Action, id CaseID) (c Case, ok bool, err error) {
-	if found, err := g.tx.Get(table.Cases, string(id), string(id), &c); err != nil || !found {
+	if found, err := CasesTable.Get(g.tx, id, id, &c); err != nil || !found {
 		return Case{}, false, err
 	}
 	if ok, err = g.lists(act, &c); !ok {

@@ -36,7 +36,7 @@ func TestConfidentialCaseLooksLikeAMissingOne(t *testing.T) {
 	admin := domain.Actor{User: "a", Roles: []domain.Role{domain.AdminIT}}
 	read := func(by domain.Actor, id domain.CaseID) error {
 		return g.ReadCase(t.Context(), by, domain.ReadCase, "notes", id, func(r *domain.GuardedTx, _ domain.Case) error {
-			_, err := stored.Rows[domain.Note](r, table.Notes, id)
+			_, err := domain.NotesTable.Rows(r, id)
 			return err
 		})
 	}
@@ -67,7 +67,7 @@ func TestReadWithoutAnAccessCheckFails(t *testing.T) {
 		"of another case": func(r *domain.GuardedTx) error {
 			_, err1 := r.Case(domain.ReadCase, "plain")
 			_, _, err2 := r.Listed(domain.ReadCase, "secret")
-			_, err3 := stored.Rows[domain.Note](r, table.Notes, "secret")
+			_, err3 := domain.NotesTable.Rows(r, "secret")
 			return errors.Join(err1, err2, err3)
 		},
 	} {

@@ -3,6 +3,9 @@ package domain
 import (
 	"slices"
 	"time"
+
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // What became of a case, as a HistoryEntry says it.
@@ -46,6 +49,8 @@ type HistoryEntry struct {
 
 	Cancelled bool `json:"cancelled,omitempty" doc:"A mistaken closure, or the reopening that took it back. Neither happened to the person"`
 }
+
+var StepsTable = stored.Table[HistoryEntry]{Name: table.Steps}
 
 // Check returns what is wrong with e.
 func (e HistoryEntry) Check() []FieldError {

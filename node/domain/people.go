@@ -3,6 +3,9 @@ package domain
 import (
 	"cmp"
 	"time"
+
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // ID types. All are 32 lower-case hex digits of 128 random bits, made by the
@@ -81,6 +84,8 @@ type Person struct {
 	Version uint64           `json:"version"`          // changes with the claims
 	Created time.Time        `json:"created"`
 }
+
+var PersonsTable = stored.Table[Person]{Name: table.Persons}
 
 // Current returns the claim of a kind that the screen shows: the firmest, and
 // of equally firm ones the newest. One that only says NotYet comes last.

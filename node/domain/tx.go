@@ -3,7 +3,6 @@ package domain
 import (
 	"context"
 
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -33,7 +32,7 @@ type Tx interface {
 
 // CaseOf reads a case. The error is NotFound if this node has no case with that id.
 func CaseOf(tx Tx, id CaseID) (Case, error) {
-	return stored.Need[Case](tx, table.Cases, id, id, errNoCase)
+	return CasesTable.Need(tx, id, id, errNoCase)
 }
 
 // Store runs transactions on the node's database. It is implemented by node/platform/store.

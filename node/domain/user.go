@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/namehistory"
 )
@@ -25,6 +26,8 @@ type User struct {
 
 	FormerNames namehistory.FormerNames `json:"formerNames,omitempty" doc:"Oldest first. An entry belongs to the name that the account had then"`
 }
+
+var UsersTable = stored.ReadOnly[User]{Name: table.Users}
 
 // NameAt names the author of an entry that was written at a time. An office may pass an account on to a successor,
 // so today's name can be that of another person.
@@ -48,7 +51,7 @@ func MayWork(tx Tx, field string, id UserID, leads bool) (u User, f []FieldError
 	if id == "" {
 		return u, nil, nil
 	}
-	found, err := tx.Get(table.Users, NodeOwner, string(id), &u)
+	found, err := UsersTable.Get(tx, NodeOwner, id, &u)
 	switch {
 	case err != nil:
 		return u, nil, fmt.Errorf("read the account of somebody who is to get work: %w", err)

@@ -93,13 +93,16 @@ func (n *Node) featuresInHookOrder() []feature.Feature {
 	return slices.SortedStableFunc(slices.Values(n.features), func(a, b feature.Feature) int { return place(a) - place(b) })
 }
 
-// checkFeatures collects the event handlers of all features, and their callbacks for database tables. It refuses to start the node
-// if a feature lacks a handler for an event, or if a table needs a callback, such as one that deletes expired rows, and has none.
+// checkFeatures collects the event handlers of all features, their tasks, and their callbacks for database tables. It refuses to start the
+// node if a feature lacks a handler for an event, or if a table needs a callback, such as one that deletes expired rows, and has none.
 func (n *Node) checkFeatures() error {
 	features, tables := n.featuresInHookOrder(), table.All()
 	n.allTableHooks = feature.TableHooksOf(features...)
 	if err := errors.Join(n.allTableHooks.Check(tables), table.Check(tables), care.CheckKinds(tables)); err != nil {
 		return err
+	}
+	for _, f := range features {
+		n.tasks.Use(f.Hooks().Tasks)
 	}
 	return n.folder.Facts.Reach(features...)
 }

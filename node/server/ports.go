@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/api/staffapi"
 	"serasi/node/cluster/peer"
+	"serasi/node/platform/store"
 	"serasi/node/server/member"
 	"serasi/node/server/monitor"
 	"serasi/node/web"
@@ -70,7 +71,11 @@ func (n *Node) openHTTPPorts() error {
 	counted := n.monitor.Meter.CountRequests
 	n.publicPort.Pages = counted("public", n.afterPeers(n.gateway.Before(n.site.PublicHandler())))
 	staff := splitRESTFromPages(counted("api", rest.Handler()), n.site.WithTraining(counted("pages", n.site.Handler())))
-	return n.staffPort.Open(n.folder, n.replays, n.afterPeers(staff), n.site.Stop)
+	staff = aheadOfBackgroundWork(staff)
+	return n.staffPort.Open(n.folder, n.replays, n.afterPeers(staff), func() {
+		n.site.Stop()
+		rest.Stop()
+	})
 }
 
 // serveFolders collects the REST calls and pages of all features. Every service exists by now, so the order is free.
@@ -90,6 +95,13 @@ func (n *Node) serveFolders() {
 func (n *Node) serve(calls staffapi.Calls, pages ...web.Section) {
 	n.calls = append(n.calls, calls)
 	n.sections = append(n.sections, pages...)
+}
+
+// aheadOfBackgroundWork lets the writes of a request overtake those for which nobody waits.
+func aheadOfBackgroundWork(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		next.ServeHTTP(w, r.WithContext(store.WithPriority(r.Context())))
+	})
 }
 
 // splitRESTFromPages gives API calls and health checks to rest, and all other requests to pages.

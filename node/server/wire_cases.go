@@ -16,6 +16,7 @@ import (
 	"serasi/node/cases/restorereview"
 	"serasi/node/cases/search"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/partner"
@@ -123,7 +124,7 @@ func refuseCases(f *datadir.Folder) error {
 	}
 	refusal := domain.FieldError{Field: "no-cases", Words: "is for a server without cases, and this folder holds some: take the setting out"}
 	return f.DB.View(func(tx domain.Tx) error {
-		return tx.All(table.Cases, func(string, string, func(any) error) (bool, error) {
+		return stored.AllIDs(tx, table.Cases, func(string, string) (bool, error) {
 			return false, domain.JoinFieldErrors(refusal)
 		})
 	})
@@ -169,7 +170,7 @@ func (n *Node) openPrivacy() (err error) {
 		Zone:            n.folder.Zone,
 		TableHooks:      n.tableHooks,
 		Damaged:         func() bool { return n.folder.DB.Damage() != nil },
-		RemoveFromIndex: n.dropFromIndexes,
+		RemoveFromIndex: n.index.Remove,
 	})
 	if err != nil {
 		return fmt.Errorf("privacy: %w", err)

@@ -7,6 +7,8 @@ import (
 
 	"serasi/node/api/staffapi"
 	"serasi/node/cases/caseload"
+	"serasi/node/domain"
+	"serasi/node/office/answers"
 	"serasi/node/office/batch"
 	"serasi/node/office/caselist"
 	"serasi/node/office/circular"
@@ -20,6 +22,7 @@ import (
 	"serasi/node/office/tasklist"
 	"serasi/node/office/training"
 	"serasi/node/referrals/custody"
+	"serasi/node/web/office/answersui"
 	"serasi/node/web/office/batchui"
 	"serasi/node/web/office/circularui"
 	"serasi/node/web/office/formeditui"
@@ -44,13 +47,14 @@ type officeServices struct {
 	requests       *publicrequest.Service
 	frontDesk      *frontdesk.Service
 	circulars      *circular.Service
+	answers        *answers.Service
 	batches        *batch.Service
 	training       *training.Mode
 }
 
 // openOffice opens the features of the folder that no earlier step needs.
 func (n *Node) openOffice() error {
-	return runSteps(n.openRegisters, n.openCirculars, n.openBatches)
+	return runSteps(n.openRegisters, n.openCirculars, n.openAnswers, n.openBatches)
 }
 
 func (n *Node) serveOffice() {
@@ -81,6 +85,7 @@ func (n *Node) serveOffice() {
 		Cases: n.cases, Privacy: n.privacy, Imports: n.imports,
 	}))
 	n.serve(staffapi.CircularCalls(n.circulars), circularui.Pages(circularui.Deps{Circulars: n.circulars}))
+	n.serve(staffapi.QuestionCalls(n.answers), answersui.Pages(answersui.Deps{Answers: n.answers}))
 	n.serve(staffapi.BatchCalls(n.batches), batchui.Pages(batchui.Deps{
 		Batches: n.batches, Care: care, Partners: n.partners, Programmes: n.programmes, Workshop: n.workshop, Registers: n.registers,
 	}))
@@ -100,7 +105,6 @@ func (n *Node) openTaskList() error {
 		// A demo has no holiday decree that anybody could type in. Its calendar still says that the dates are estimated.
 		n.tasks.OmitDecreeTask()
 	}
-	n.folder.DB.Watch(n.tasks.Wrote)
 	return nil
 }
 
@@ -119,7 +123,9 @@ func (n *Node) openReports() (err error) {
 		return fmt.Errorf("reports: %w", err)
 	}
 	n.register(n.reports)
-	n.tasks.UseReports(n.reports)
+	n.tasks.UseReports(func(tx domain.Tx, month string) (bool, error) {
+		return n.reports.IsBefore(context.Background(), tx, report.Period(month))
+	})
 
 	n.lists = caselist.New(caselist.Config{Base: f.Base(), Cases: n.cases, Tasks: n.tasks, Invented: f.Config.IsDemo()})
 	n.register(n.lists)
@@ -223,6 +229,20 @@ func (n *Node) openCirculars() error {
 		Every:       n.folder.Config.Tuning.GossipInterval,
 	})
 	n.register(n.circulars)
+	return nil
+}
+
+// openAnswers opens the counts that the ministry or a head asks all balai for.
+func (n *Node) openAnswers() error {
+	n.answers = answers.New(answers.Config{
+		Base:      n.folder.Base(),
+		Members:   n.member,
+		Circulars: n.circulars,
+		Lists:     n.lists,
+		National:  n.national,
+		Every:     25 * n.folder.Config.Tuning.GossipInterval,
+	})
+	n.register(n.answers)
 	return nil
 }
 

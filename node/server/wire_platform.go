@@ -73,9 +73,3 @@ func secondFactorRoles(c datadir.Config) []domain.Role {
 	}
 	return []domain.Role{domain.Head, domain.Supervisor, domain.AdminIT}
 }
-
-// dropFromIndexes removes an erased case from the indexes in memory. An erasure calls it before it destroys the case's key.
-func (n *Node) dropFromIndexes(id domain.CaseID) {
-	n.index.Remove(id)
-	n.tasks.Changed(id)
-}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/platform/store"
 	"serasi/node/referrals/custody"
 	"serasi/node/referrals/directory"
+	"serasi/node/referrals/flows"
 	"serasi/node/referrals/handoff"
 	"serasi/node/referrals/merger"
 	"serasi/node/referrals/partner"
@@ -21,6 +22,7 @@ import (
 	"serasi/node/server/datadir"
 	"serasi/node/web/referrals/custodyui"
 	"serasi/node/web/referrals/directoryui"
+	"serasi/node/web/referrals/flowsui"
 	"serasi/node/web/referrals/handoffui"
 	"serasi/node/web/referrals/mergerui"
 	"serasi/node/web/referrals/partnerappui"
@@ -38,11 +40,26 @@ type referralServices struct {
 	custody    *custody.Service
 	mergers    *merger.Service
 	apps       *partnerapp.Service
+	flowIndex  *flows.Index
+	flows      *flows.Service
 }
 
 // openReferrals opens the features of the folder that no earlier step needs.
 func (n *Node) openReferrals() error {
-	return runSteps(n.openMergers, n.openPartnerApps)
+	return runSteps(n.openMergers, n.openPartnerApps, n.openFlows)
+}
+
+// openFlows opens the view of the handoffs between all balai.
+func (n *Node) openFlows() error {
+	n.flowIndex = flows.NewIndex(n.member.Ledger())
+	n.flows = flows.New(flows.Config{
+		Base:        n.folder.Base(),
+		Index:       n.flowIndex,
+		SinceLeader: n.member.SinceLeader,
+		Silent:      func() map[domain.BalaiCode]time.Time { return n.monitor.Silent() }, // The monitor is opened later.
+	})
+	n.register(n.flows)
+	return nil
 }
 
 func (n *Node) serveReferrals() {
@@ -52,6 +69,8 @@ func (n *Node) serveReferrals() {
 	}
 	n.serve(staffapi.HandoffCalls(n.handoffs, n.tasks), handoffui.Pages(handoffDeps))
 	n.serve(staffapi.OpenHandoffCalls(n.handoffs), handoffui.AdminPages(handoffDeps))
+	n.serve(staffapi.HandoffChangeCalls(n.handoffs))
+	n.serve(staffapi.FlowCalls(n.flows), flowsui.Pages(flowsui.Deps{Flows: n.flows}))
 	n.serve(staffapi.DirectoryCalls(n.directory), directoryui.Pages(directoryui.Deps{Directory: n.directory, Requests: n.requests}))
 	n.serve(staffapi.PartnerCalls(n.partners, n.intake), partnerui.Pages(partnerui.Deps{
 		Cases: n.cases, Directory: n.directory, Partners: n.partners, Intake: n.intake, Requests: n.requests, Imports: n.imports,

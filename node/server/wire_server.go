@@ -15,6 +15,7 @@ import (
 	"serasi/node/server/datadir"
 	"serasi/node/server/housekeeping"
 	"serasi/node/server/monitor"
+	"serasi/node/server/rowupgrade"
 	"serasi/node/web/admin/clusterui"
 	"serasi/node/web/admin/peerbackupui"
 )
@@ -49,6 +50,10 @@ func (n *Node) openHousekeeping() error {
 		Handoffs:   n.handoffs,
 		Agreements: n.partners,
 		Referrals:  n.intake,
+		Upgrades: rowupgrade.Node{
+			Store: n.folder.DB, Balai: n.folder.ID.Balai(), Cases: n.cases, Accounts: n.accounts, Letters: n.letters, Privacy: n.privacy,
+			Medicines: n.medicines, Outreach: n.outreach, Imports: n.imports, Reports: n.reports, Intake: n.intake,
+		},
 		Indexes: housekeeping.Indexes{
 			Checkpoint: housekeeping.NewCheckpoint(n.folder),
 			Cases:      n.cases,
@@ -107,6 +112,7 @@ func (n *Node) openMonitor() error {
 		Member:             n.member,
 		Index:              n.index,
 		Handoffs:           n.handoffs,
+		Flows:              n.flowIndex,
 		Courier:            n.peerQueue,
 		Alerts:             n.alerts,
 		Tracer:             n.tracer,

@@ -28,6 +28,7 @@ var PartFiles = map[string]string{
 	"field.js":          "/aset/app-field.2f152f79e419.js",
 	"filter.css":        "/aset/app-filter.02813254510d.css",
 	"find.css":          "/aset/app-find.a9ef7705c9d9.css",
+	"flowmap.css":       "/aset/app-flowmap.7b891bc022d8.css",
 	"grid.css":          "/aset/app-grid.bf24882fb0a4.css",
 	"howto.css":         "/aset/app-howto.899df763fa1a.css",
 	"instructions.css":  "/aset/app-instructions.98800382f322.css",

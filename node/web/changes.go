@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
@@ -41,7 +40,7 @@ type Changes struct {
 	mu      sync.Mutex // guards those below
 	writes  uint64
 	written map[string]uint64 // the number of the last write, by the id of a case or a handoff, or by stepEnded
-	stamps  *simplelru.LRU[string, stamped]
+	stamps  simplelru.LRUCache[string, stamped]
 	wake    chan struct{} // closed at the next write; nil while nobody waits
 }
 
@@ -67,24 +66,18 @@ func NewChanges() *Changes {
 	return &Changes{secret: []byte(rand.Text()), written: map[string]uint64{}, stamps: stamps}
 }
 
-// chartTables are the tables of a case from which the stamped parts are made.
-var chartTables = []table.Name{
-	table.Cases, table.Persons, table.Steps, table.Stays, table.Teams, table.Decisions, table.CaseHandoffs, table.Retractions,
-	table.Medicines, table.Rounds, table.DoseDigests, table.ReturnChecks, table.Allergies, table.Protections, table.Provisions,
-	table.FormSheets, table.FormAnswers, table.FormsThere, table.Deaths, table.ReportedFacts,
-}
-
 // Wrote is a watcher of the store.
 func (c *Changes) Wrote(t table.Name, owner, id string) {
 	var key string
+	stillWaits := owner == domain.NodeOwner || owner == table.OutboxIndexOwner // if it is a row of the outbox
 	switch {
 	case t == table.Handoffs, t == table.Correspondence && domain.IsID(id):
 		key = id
-	case t == table.Outbox && owner != domain.NodeOwner: // the rows of that owner still wait
+	case t == table.Outbox && !stillWaits:
 		key = stepEnded
 	case t == table.Prepared: // a proposal lies under its handoff at the destination, and under its case at the sender
 		key = proposalsOf(owner)
-	case slices.Contains(chartTables, t):
+	case t.ChangesACase():
 		key = owner
 	default:
 		return

@@ -24,21 +24,24 @@ type menuEntry struct {
 }
 
 var (
-	toToday      = &menuEntry{"/", "today.title", nil}
-	toCounter    = &menuEntry{"/loket", "counter.title", nil}
-	toCases      = &menuEntry{"/kasus", "find.title", []string{"/usulan"}}
-	toInbox      = &menuEntry{paths.Inbox, "menu.inbox", []string{paths.Requests, "/kiriman", "/pengaduan"}}
-	toBeds       = &menuEntry{"/hunian", "care.board", []string{paths.Houses}}
-	toOthers     = &menuEntry{"/direktori", "menu.others", []string{"/mitra", "/rujukan", "/antrean", paths.Notices, paths.Questions}}
+	toToday   = &menuEntry{"/", "today.title", nil}
+	toCounter = &menuEntry{"/loket", "counter.title", nil}
+	toCases   = &menuEntry{"/kasus", "find.title", []string{"/usulan"}}
+	toInbox   = &menuEntry{paths.Inbox, "menu.inbox", []string{paths.Requests, "/kiriman", "/pengaduan"}}
+	toBeds    = &menuEntry{"/hunian", "care.board", []string{paths.Houses}}
+	toOthers  = &menuEntry{"/direktori", "menu.others", []string{
+		"/mitra", "/rujukan", "/antrean", paths.Notices, paths.Questions, paths.Flows,
+	}}
 	toActivities = &menuEntry{"", "menu.activities", []string{"/bengkel", "/kursus", "/penjangkauan"}}
-	toReports    = &menuEntry{"/laporan", "report.nav", []string{NationalPath}}
+	toReports    = &menuEntry{"/laporan", "report.nav", []string{NationalPath, paths.Answers}}
 	toOwnReport  = &menuEntry{"/laporan/saya", "report.mine.nav", nil}
 	toSettings   = &menuEntry{settingsPath, "settings.title", nil}
 	toLetters    = &menuEntry{"/surat", "letter.nav", nil}
 	toDispatch   = &menuEntry{paths.Dispatch, "letter.nav", nil}
 	toOwnPeople  = &menuEntry{paths.Assisted, "assist.nav", []string{paths.FieldVisit, paths.Houses, paths.GroupSession}}
-	toWatch      = &menuEntry{paths.ClusterHealth, "watch.title", []string{"/konsensus", "/jejak"}}
+	toWatch      = &menuEntry{paths.ClusterHealth, "watch.title", []string{"/konsensus", "/jejak", paths.Flows}}
 	toNational   = &menuEntry{NationalPath, "national.nav", nil}
+	toAnswers    = &menuEntry{paths.Answers, "answers.nav", nil}
 	toMembers    = &menuEntry{"/anggota", "console.fellows", nil}
 	toUsers      = &menuEntry{"/pengguna", "user.nav", nil}
 	toPrivacy    = &menuEntry{"/privasi", "privacy.nav", nil}
@@ -69,7 +72,7 @@ func menuOf(role domain.Role, mode domain.Mode) []*menuEntry {
 	case staffing.Watcher:
 		return []*menuEntry{toWatch}
 	case staffing.Ministry:
-		return []*menuEntry{toNational}
+		return []*menuEntry{toNational, toAnswers, toOthers}
 	case staffing.Secretariat:
 		return []*menuEntry{toToday, toDispatch}
 	}
@@ -162,12 +165,13 @@ func (v *PageRequest) ShowAmongOthers(p ui.PageProps, body templ.Component) erro
 		href, label string
 		right       domain.Action
 	}{
-		{"/direktori", "others.directory", domain.ReadStatus},
+		{"/direktori", "others.directory", access.ReadDirectory},
 		{paths.SentList, "inbox.title.out", domain.PrepareAnswer},
 		{paths.Questions, "others.questions", domain.PrepareAnswer},
 		{paths.Notices, "tracing.board.tab", domain.Find},
 		{"/mitra", "partner.title", domain.Find},
-		{"/direktori/lks", "others.institutions", domain.ReadStatus},
+		{"/direktori/lks", "others.institutions", access.ReadDirectory},
+		{paths.Flows, "flows.title", access.CountHandoffs},
 		{paths.OpenHandoffs, "delay.list", access.Watch},
 		{"/antrean", "queue.title", domain.ReadStatus},
 	} {

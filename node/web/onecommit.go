@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"context"
 	"maps"
 	"net/http"
 
@@ -33,6 +34,17 @@ func withOneAuditCommit(page func(*PageRequest) error) func(*PageRequest) error 
 		held.sendTo(v.Response)
 		return pageErr
 	}
+}
+
+// ReadTogether lets the audited reads of read share one commit, for a page that reads something of each of many people.
+// Nothing that was read may be shown unless it returns nil.
+func (v *PageRequest) ReadTogether(read func() error) error {
+	outer := v.Ctx
+	defer func() { v.Ctx = outer }()
+	return auditbatch.Run[domain.Tx](outer, func(ctx context.Context) error {
+		v.Ctx = ctx
+		return read()
+	})
 }
 
 type heldResponse struct {

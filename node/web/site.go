@@ -12,6 +12,7 @@ import (
 
 	"github.com/klauspost/compress/gzhttp"
 
+	"serasi/node/domain/concurrent"
 	"serasi/node/web/handbook"
 	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
@@ -34,8 +35,8 @@ type Site struct {
 	public   *Site // the site at the public port; nil in that site itself
 	isPublic bool
 
-	sendings sync.Map // of forms that are being done, or were just now: user and number to *sending
-	texts    sync.Map // what the fields for text are called: see typed.go
+	sendings concurrent.Map // of forms that are being done, or were just now: user and number to *sending
+	texts    concurrent.Map // what the fields for text are called: see typed.go
 	end      sync.Once
 }
 
@@ -57,6 +58,8 @@ func New(cfg Config) (*Site, error) {
 		return nil, fmt.Errorf("web: %w", err)
 	}
 	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), pages: map[string]Route{}, isPublic: true}
+	s.sendings, s.texts = concurrent.NewMap(), concurrent.NewMap()
+	s.public.sendings, s.public.texts = concurrent.NewMap(), concurrent.NewMap()
 	s.addRoutes()
 	if err := s.assets(); err != nil {
 		return nil, fmt.Errorf("web: %w", err)

@@ -1,6 +1,6 @@
 //go:build linux
 
-// Command sidebyside measures a serasi program beside etcd, PostgreSQL and restic, and prints the comparison
+// Command sidebyside measures a serasi program beside etcd, PostgreSQL, restic and Syncthing, and prints the comparison
 // tables of deploy/guide/reference/performance.md, which describes the method.
 //
 //	go run ./cmd/tools/sidebyside -serasi bin/serasi -tables ledger,cases -rounds 3
@@ -42,11 +42,11 @@ func main() {
 
 // A session is one run of this program.
 type session struct {
-	serasi, dir                        string
-	rounds, seconds, people, megabytes int
-	clients                            []int // if empty, each table has its own
-	tables                             []table
-	progress                           io.Writer
+	serasi, dir                               string
+	rounds, seconds, people, megabytes, moved int
+	clients                                   []int // if empty, each table has its own
+	tables                                    []table
+	progress                                  io.Writer
 }
 
 func run(ctx context.Context, args []string, out, progress io.Writer) (err error) {
@@ -82,16 +82,17 @@ func parseFlags(args []string, progress io.Writer) (*session, error) {
 	flags.IntVar(&s.seconds, "seconds", 2, "how long each number of clients runs in a round")
 	flags.IntVar(&s.people, "people", 20_000, "cases in the table list")
 	flags.IntVar(&s.megabytes, "megabytes", 1000, "documents in the table backup; it needs three times that on disk")
+	flags.IntVar(&s.moved, "moved", 200, "people in the table transfer, with three scans each")
 	flags.Func("clients", "numbers of clients, such as 1,16 (default 1,16,64, and 256 for the ledger)", s.setClients)
-	flags.Func("tables", "some of ledger,cases,list,backup (default all)", s.setTables)
+	flags.Func("tables", "some of ledger,cases,list,backup,transfer (default all)", s.setTables)
 	if err := flags.Parse(args); err != nil {
 		return nil, err
 	}
 	if flags.NArg() > 0 {
 		return nil, fmt.Errorf("unexpected argument %q: choose tables with -tables", flags.Arg(0))
 	}
-	if min(s.rounds, s.seconds, s.people, s.megabytes) < 1 {
-		return nil, errors.New("-rounds, -seconds, -people and -megabytes must be at least 1")
+	if min(s.rounds, s.seconds, s.people, s.megabytes, s.moved) < 1 {
+		return nil, errors.New("-rounds, -seconds, -people, -megabytes and -moved must be at least 1")
 	}
 	return s, nil
 }

@@ -78,6 +78,7 @@ func TestTheGuideHasTheSameColumns(t *testing.T) {
 	for _, text := range []string{
 		throughputTable("commits", "etcd", nil, nil), throughputTable("cases", "PostgreSQL", nil, nil),
 		throughputTable("cases through REST", "PostgreSQL", nil, nil), listTable(1, rounds), backupTable(1, rounds),
+		transferTable(1, []round{{make([]figure, len(connections)), make([]figure, len(connections))}}),
 	} {
 		if columns, _, _ := strings.Cut(text, "\n"); !strings.Contains(string(page), columns) {
 			t.Errorf("the page lacks the table %s", columns)
@@ -142,6 +143,9 @@ func FuzzParsers(f *testing.F) {
 		if picked, err := pick(all, listFigure, 1); err == nil && picked[0].P50 <= 0 {
 			t.Errorf("picked %+v", picked)
 		}
+		if took, err := parseTransfer(text); err == nil && took <= 0 {
+			t.Errorf("a transfer took %v", took)
+		}
 		parseStatus([]byte(text))
 		header := protowire.AppendVarint([]byte("\x08\x07\x10"), member)
 		status := protowire.AppendBytes([]byte("\x0a"), header)
@@ -181,6 +185,8 @@ Skipped cases beside PostgreSQL: postgres was not found.
 Skipped list beside PostgreSQL: postgres was not found.
 
 Skipped backup beside restic: serasi bench backup was not found.
+
+Skipped transfer beside Syncthing: syncthing was not found.
 `
 	if err != nil || out.String() != want {
 		t.Errorf("%v:%s", err, &out)

@@ -73,7 +73,7 @@ func tail(log *bytes.Buffer) []byte {
 }
 
 func versionOf(ctx context.Context, program, arg string) (string, error) {
-	text, err := output(command(ctx, nil, program, arg))
+	text, err := output(command(ctx, []string{"HOME=/nonexistent"}, program, arg)) // Syncthing does not start without one
 	first, _, _ := strings.Cut(text, "\n")
 	return strings.Join(strings.Fields(first), " "), err
 }

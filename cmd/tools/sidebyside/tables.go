@@ -24,6 +24,7 @@ var tables = []table{
 	{"cases", "PostgreSQL", findPostgres, "--version", (*session).cases},
 	{"list", "PostgreSQL", findPostgres, "--version", (*session).list},
 	{"backup", "restic", func() (string, error) { return lookUp("restic") }, "version", (*session).backup},
+	{"transfer", "Syncthing", func() (string, error) { return lookUp("syncthing") }, "--version", (*session).transfer},
 }
 
 func (s *session) ledger(ctx context.Context, program string) (string, error) {

@@ -151,12 +151,12 @@ func TestWhatTheLastReleaseJoinedWronglyIsListed(t *testing.T) {
 	supervisor := staff(5, domain.Supervisor)
 	wantListed := func(want map[string]string) {
 		t.Helper()
-		w.ok(feature.TableHooksOf(w.register).Mend(ctx))
+		w.ok(w.store.Update(ctx, w.register.MarkForReview))
 		got := map[string]string{}
 		for _, r := range must(w.register.List(ctx, supervisor, partnerintake.Query{Filter: "review"})).Items {
 			got[r.Number] = string(r.Review) + r.Twin
 		}
-		tasks := must(w.taskIndex.TaskItems(ctx, supervisor, tasklist.TaskQuery{Kind: tasklist.InboundToReview})).Items
+		tasks := must(w.taskIndex.TaskItems(ctx, supervisor, tasklist.TaskQuery{Kind: partnerintake.InboundToReview})).Items
 		if !maps.Equal(got, want) || len(tasks) != len(want) {
 			t.Errorf("listed are %v with %d tasks, want %v", got, len(tasks), want)
 		}

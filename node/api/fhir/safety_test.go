@@ -13,6 +13,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/referrals/partnerintake"
 )
@@ -44,13 +45,13 @@ func (w *world) order(id domain.CaseID, name string) bool {
 	return true
 }
 
-func (w *world) chartTasks() []tasklist.TaskItem {
+func (w *world) chartTasks() []todo.TaskItem {
 	return must(w.taskIndex.TaskItems(ctx, worker, tasklist.TaskQuery{Kind: tasklist.MedicinesHeld})).Items
 }
 
 func (w *world) doubtsOf(by domain.Actor) int {
 	all := must(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items
-	return len(slices.DeleteFunc(all, func(e tasklist.TaskItem) bool { return !e.Doubt }))
+	return len(slices.DeleteFunc(all, func(e todo.TaskItem) bool { return !e.Doubt }))
 }
 
 func wantWords(t testing.TB, text string, words ...string) {

@@ -32,6 +32,7 @@ import (
 	"serasi/node/referrals/partnerapp"
 	"serasi/node/referrals/partnerintake"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 const (
@@ -125,8 +126,8 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	base := featuretest.Base("SRK", w.store, clock)
 	accounts := must(access.New(access.Config{Store: w.store, Clock: clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	w.cases = must(caseload.New(caseload.Config{Base: base, Index: index{}, Blobs: w.blobs}))
-	w.taskIndex = tasklist.Over(w.cases)
-	w.store.Wrote = w.taskIndex.Wrote
+	w.taskIndex = tasktest.IndexOver(w.cases)
+	w.store.KeepHistory()
 	w.partners = must(partner.Open(partner.Config{Base: base, Cases: w.cases}))
 	w.register = must(
 		partnerintake.Open(partnerintake.Config{Base: base, Accounts: accounts, Cases: w.cases, Partners: w.partners, Blobs: w.blobs}),

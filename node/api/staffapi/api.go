@@ -25,6 +25,9 @@ type API struct {
 	methods map[string][]string // by path of the pattern
 	spec    func() ([]byte, error)
 
+	stopping chan struct{} // closed by Stop
+	stop     sync.Once
+
 	forDocument     bool
 	problemResponse *huma.Response // the same for all routes
 }
@@ -34,8 +37,11 @@ func New(c Config) (*API, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
-	return (&API{cfg: c.withDefaults()}).build(), nil
+	return (&API{cfg: c.withDefaults(), stopping: make(chan struct{})}).build(), nil
 }
+
+// Stop ends the calls that only wait, so that the server can stop. It may be called twice.
+func (a *API) Stop() { a.stop.Do(func() { close(a.stopping) }) }
 
 // document returns the OpenAPI document. The schemas of results cost half of a start and only
 // the document needs them, so it comes from a second API, which serves nobody.

@@ -159,7 +159,7 @@ func (w *world) badQuery(login, at, name string, s schema) {
 	var bad []string
 	switch {
 	case s.Minimum != nil:
-		bad = []string{"0", "-1", "x", "101.5", "99999999999999999999999"}
+		bad = []string{fmt.Sprint(*s.Minimum - 1), "-1", "x", "101.5", "99999999999999999999999"}
 	case len(s.Enum) > 0, s.Pattern != "":
 		bad = []string{"NON-SENSE", "%0a"}
 	case s.MaxLength != nil:

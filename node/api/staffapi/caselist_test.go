@@ -7,9 +7,9 @@ import (
 	"serasi/node/api/staffapi"
 	"serasi/node/domain"
 	"serasi/node/office/caselist"
-	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
+	"serasi/node/tests/tasktest"
 )
 
 var _ = addFeature("case list", caseListCalls, everyCaseListCall)
@@ -19,7 +19,7 @@ func caseListCalls(w *world) staffapi.Calls {
 	return staffapi.CaseListCalls(caselist.New(caselist.Config{
 		Base:  feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID},
 		Cases: w.cases,
-		Tasks: tasklist.Over(w.cases),
+		Tasks: tasktest.IndexOver(w.cases),
 	}))
 }
 

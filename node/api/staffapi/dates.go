@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"serasi/node/domain"
@@ -27,10 +28,13 @@ func withDates(v dateField, change func(dateField) reflect.Value) reflect.Value 
 	if v.Type() == reflect.TypeFor[time.Time]() || v.Type() == reflect.TypeFor[domain.Day]() {
 		return change(v)
 	}
+	if !mayHoldDate(v.Type()) {
+		return v.Value
+	}
 	out := reflect.New(v.Type()).Elem()
 	out.Set(v.Value)
 	switch kind := v.Kind(); {
-	case v.IsZero(), kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8:
+	case v.IsZero():
 	case kind == reflect.Struct:
 		changeFields(out, v.location, change)
 	case kind == reflect.Interface:
@@ -54,6 +58,9 @@ func withDates(v dateField, change func(dateField) reflect.Value) reflect.Value 
 
 func changeFields(of reflect.Value, location string, change func(dateField) reflect.Value) {
 	for field, value := range of.Fields() {
+		if !mayHoldDate(field.Type) {
+			continue
+		}
 		name, options, _ := strings.Cut(field.Tag.Get("json"), ",")
 		at := strings.TrimPrefix(location+"."+cmp.Or(name, strings.ToLower(field.Name)), ".")
 		switch {
@@ -64,6 +71,39 @@ func changeFields(of reflect.Value, location string, change func(dateField) refl
 			value.Set(withDates(dateField{value, at, strings.Contains(options, "omit")}, change))
 		}
 	}
+}
+
+var datedTypes sync.Map // of reflect.Type to bool
+
+// mayHoldDate lets a call skip most of its input.
+func mayHoldDate(t reflect.Type) bool {
+	dated, isKnown := datedTypes.Load(t)
+	if !isKnown {
+		dated = reachesDate(t, map[reflect.Type]bool{})
+		datedTypes.Store(t, dated)
+	}
+	return dated.(bool)
+}
+
+func reachesDate(t reflect.Type, seen map[reflect.Type]bool) bool {
+	if t == reflect.TypeFor[time.Time]() || t == reflect.TypeFor[domain.Day]() {
+		return true
+	}
+	if seen[t] {
+		return false
+	}
+	seen[t] = true
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Map:
+		return reachesDate(t.Elem(), seen)
+	case reflect.Struct:
+		for field := range t.Fields() {
+			if reachesDate(field.Type, seen) {
+				return true
+			}
+		}
+	}
+	return t.Kind() == reflect.Interface
 }
 
 // day returns the date as it was written. It is not valid for a zero time, or for a text that the use case will refuse.

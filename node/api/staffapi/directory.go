@@ -3,6 +3,7 @@ package staffapi
 import (
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 )
 
@@ -23,7 +24,7 @@ type directoryCalls struct {
 func (a directoryCalls) directoryRoutes() {
 	r, dir := a.chapter("directory"), a.directory
 	profileETag := etag(func(p directory.Profile) uint64 { return p.Version })
-	r.get("/directory", "directory", domain.ReadStatus).does("All balai, with what they say of themselves; places are as of placesAt",
+	r.get("/directory", "directory", access.ReadDirectory).does("All balai, with what they say of themselves; places are as of placesAt",
 		withParams(a.listBalai))
 	r.get("/directory/own", "ownProfile", domain.ReadStatus, profileETag).does("What this balai says of itself", passActor(dir.Profile))
 	r.get("/vacancies", "getVacancies", domain.Find).does("Free beds here, without those that are promised", passActor(dir.Vacancies))
@@ -54,7 +55,7 @@ func (a directoryCalls) directoryRoutes() {
 func (a directoryCalls) listBalai(c call, q directoryQuery) (list []listedBalai, err error) {
 	all, err := a.directory.All(c, c.by)
 	for _, b := range all {
-		if !b.Called(q.Q) {
+		if !b.Matches(q.Q) {
 			continue
 		}
 		var former []formerName
@@ -67,7 +68,7 @@ func (a directoryCalls) listBalai(c call, q directoryQuery) (list []listedBalai,
 }
 
 type directoryQuery struct {
-	Q string `query:"q" maxLength:"100" doc:"Words of its name now or before, abbreviation, code or place"`
+	Q string `query:"q" maxLength:"100" doc:"Words of its name now or before, abbreviation, code or place, or of what it offers"`
 }
 
 type listedBalai struct {

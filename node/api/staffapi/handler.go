@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -121,19 +122,36 @@ func copyFields(to, from reflect.Value) {
 			copyFields(to.Index(i), from.Index(i))
 		}
 	default:
-		for field, value := range from.Fields() {
-			if field.Tag.Get("into") == "-" { // the handler passes it on by itself
-				continue
-			}
-			if field.Anonymous {
-				copyFields(to, value)
-			} else if target := to.FieldByName(field.Name); target.IsValid() {
-				copyFields(target, value)
-			} else {
-				panic(fmt.Sprintf("api: %s has no field %s", to.Type(), field.Name))
-			}
+		for _, field := range fieldsToCopy(to.Type(), from.Type()) {
+			copyFields(to.FieldByIndex(field.to), from.FieldByIndex(field.from))
 		}
 	}
+}
+
+// A fieldPair is the place of one field in two structs.
+type fieldPair struct{ to, from []int }
+
+var fieldPairs sync.Map // of both types to []fieldPair, because finding a field by its name is slow
+
+func fieldsToCopy(to, from reflect.Type) []fieldPair {
+	if known, isKnown := fieldPairs.Load([2]reflect.Type{to, from}); isKnown {
+		return known.([]fieldPair)
+	}
+	var pairs []fieldPair
+	for field := range from.Fields() {
+		target, isThere := to.FieldByName(field.Name)
+		switch {
+		case field.Tag.Get("into") == "-": // the handler passes it on by itself
+		case field.Anonymous:
+			pairs = append(pairs, fieldPair{from: field.Index})
+		case isThere:
+			pairs = append(pairs, fieldPair{target.Index, field.Index})
+		default:
+			panic(fmt.Sprintf("api: %s has no field %s", to, field.Name))
+		}
+	}
+	fieldPairs.Store([2]reflect.Type{to, from}, pairs)
+	return pairs
 }
 
 // orZero returns an optional body, or its zero value if the caller sent none.

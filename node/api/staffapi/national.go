@@ -21,7 +21,8 @@ func NationalCalls(country *national.Service) Calls {
 func nationalRoutes(r chapter, country *national.Service) {
 	r.get("/national", "getLatestCountry", access.ReadNational).does("The whole country in the last month of which anything was reported",
 		noInput(func(c call) (national.Country, error) { return country.Country(c, c.by, "") }))
-	r.get("/national/{month}", "getCountry", access.ReadNational).does("The whole country in one month: sums, trend, routes, and who is missing",
+	r.get("/national/{month}", "getCountry", access.ReadNational).does(
+		"The whole country in one month, quarter or year: sums, trend, routes, and who is missing",
 		passID(country.Country))
 	r.get("/national/{month}/columns", "listCountryColumns", access.ReadNational).does("What each figure means",
 		noInput(func(c call) (domain.Page[national.Column], error) {

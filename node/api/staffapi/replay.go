@@ -98,6 +98,20 @@ func (r route) isCasework() bool {
 	return isAboutPeople && isDailyWork && !r.streams
 }
 
+// An earlyAnswer is the result that was stored for an Idempotency-Key together with the effect of the call.
+type earlyAnswer struct {
+	result any
+	body   []byte
+}
+
+// encode returns the stored body if the call has ended with the same result.
+func (a earlyAnswer) encode(result any) ([]byte, error) {
+	if a.body != nil && reflect.DeepEqual(a.result, result) {
+		return a.body, nil
+	}
+	return encodeResult(result)
+}
+
 // answerEarly writes the answer that the call will give for the result of its use case, if that is known.
 func (r route) answerEarly(c call, w http.ResponseWriter, result any) bool {
 	if r.early != nil {
@@ -112,6 +126,7 @@ func (r route) answerEarly(c call, w http.ResponseWriter, result any) bool {
 	}
 	body, err := encodeResult(result)
 	if err == nil {
+		c.request.early = earlyAnswer{result, body}
 		r.writeResult(c, w, result, body)
 	}
 	return err == nil

@@ -1,6 +1,7 @@
 package staffapi
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -114,7 +115,11 @@ var periodSchema = matching(`^2[0-9]{3}(-(0[1-9]|1[0-2]|Q[1-4]))?$`, "a month, q
 
 // takesPeriod reports whether the month in a path may also be a quarter or a year.
 func takesPeriod(path string) bool {
-	return strings.Contains(path, "/reports/") && !strings.Contains(path, "/companion") && !strings.HasSuffix(path, "/register")
+	if _, rest, isNational := strings.Cut(path, "/national/{month}"); isNational {
+		return slices.Contains([]string{"", "/columns", "/file"}, rest)
+	}
+	isOnlyMonthly := strings.Contains(path, "/companion") || strings.HasSuffix(path, "/register")
+	return strings.Contains(path, "/reports/") && !isOnlyMonthly
 }
 
 type reportChangesQuery struct {

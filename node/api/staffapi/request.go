@@ -30,6 +30,7 @@ type request struct {
 	ran     bool   // the handler ran
 	refused bool   // it refused, so nothing has changed
 	digest  []byte // of a multipart body, whose bytes differ with each try
+	early   earlyAnswer
 }
 
 type requestKey struct{}

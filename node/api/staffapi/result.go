@@ -119,7 +119,7 @@ func (r route) respond(c call, result any) (*huma.StreamResponse, error) {
 	case download:
 		return &huma.StreamResponse{Body: func(huma.Context) { r.api.stream(w, c.request, result) }}, nil
 	}
-	body, err := encodeResult(result)
+	body, err := c.request.early.encode(result)
 	if err != nil {
 		return nil, fmt.Errorf("encode the answer: %w", err)
 	}

@@ -11,7 +11,6 @@ import (
 	"serasi/node/cases/letter"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
@@ -69,7 +68,7 @@ func everyNoticeCall(w *world, do doer) {
 	err := facts.Reach(w.newNotices())
 	if err == nil {
 		err = w.store.Update(context.Background(), func(tx domain.Tx) error {
-			c, err := stored.Rows[domain.Case](tx, table.Cases, id)
+			c, err := domain.CasesTable.Rows(tx, id)
 			if err != nil {
 				return err
 			}

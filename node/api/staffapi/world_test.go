@@ -24,12 +24,12 @@ import (
 	"serasi/node/domain/referral"
 	"serasi/node/office/publicrequest"
 	"serasi/node/office/registers"
-	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/idempotency"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partner"
 	"serasi/node/server/admin"
+	"serasi/node/tests/tasktest"
 )
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -169,7 +169,7 @@ func (w *world) addCaseworkCalls() {
 	counter := w.newCounter()
 	w.conf.Imports = newImports(w.t, w)
 	proposals := newProposals(w.t, w)
-	tasks := tasklist.Over(w.cases)
+	tasks := tasktest.IndexOver(w.cases)
 	w.conf.Features = []staffapi.Calls{
 		staffapi.AccountCalls(w.accounts.Accounts, w.accounts.Accounts.Sessions()),
 		staffapi.PrivacyCalls(w.cases, w.newPrivacy(), w.admin),

@@ -89,7 +89,7 @@ func (s *Service) look(ctx context.Context, last *lastLook, mayTakeLong bool) er
 		blind := !complete || !slices.Equal(hearers, last.hearers) // the written cards do not tell what is new
 		outdated := !last.basis.Holds(tx) || time.Since(last.at) > lookAnyway
 		if blind || mayTakeLong && outdated && began.After(last.rest) {
-			reads := rowcache.Noting(tx)
+			reads := rowcache.Track(tx)
 			found, unread = s.differences(tx, reads, hearers, nil)
 			next.basis, next.hearers, next.at, next.rest = reads.Basis(), hearers, began, began.Add(restFactor*time.Since(began))
 		} else if len(written) > 0 {

@@ -39,18 +39,20 @@ type hookRow struct {
 	Delivered time.Time `json:"delivered,omitzero"`
 }
 
+var webhooksTable = stored.Table[hookRow]{Name: table.Webhooks}
+
 func hookOf(tx domain.Tx, code domain.BalaiCode) (hookRow, error) {
 	h := hookRow{Partner: code}
-	_, err := tx.Get(table.Webhooks, domain.NodeOwner, string(code), &h)
+	_, err := webhooksTable.Get(tx, domain.NodeOwner, code, &h)
 	return h, err
 }
 
 func allHooks(tx domain.Tx) ([]hookRow, error) {
-	return stored.Rows[hookRow](tx, table.Webhooks, domain.NodeOwner)
+	return webhooksTable.Rows(tx, domain.NodeOwner)
 }
 
 func (h hookRow) save(tx domain.Tx) error {
-	return tx.Put(table.Webhooks, domain.NodeOwner, string(h.Partner), h)
+	return webhooksTable.Put(tx, domain.NodeOwner, h.Partner, h)
 }
 
 func (h hookRow) calls() bool { return h.URL != "" && h.Stopped == "" }
@@ -79,6 +81,8 @@ type eventRow struct {
 	Tries   []WebhookTry `json:"tries,omitempty"` // the last, newest first
 }
 
+var partnerEventsTable = stored.Table[eventRow]{Name: table.PartnerEvents}
+
 func (s *Service) idOf(code domain.BalaiCode, n partnerintake.News) string {
 	sum := sha256.Sum256(fmt.Appendln(nil, "event", s.cfg.Balai, code, n.Referral, n.Kind, n.Mark))
 	return hex.EncodeToString(sum[:16])
@@ -97,7 +101,7 @@ func (s *Service) newEvent(h hookRow, n partnerintake.News) eventRow {
 func (e eventRow) key() string { return string(e.Partner) + " " + e.Place }
 
 func (e eventRow) save(tx domain.Tx) error {
-	return tx.Put(table.PartnerEvents, domain.NodeOwner, e.key(), e)
+	return partnerEventsTable.Put(tx, domain.NodeOwner, e.key(), e)
 }
 
 func (e eventRow) remove(tx domain.Tx) error {
@@ -112,7 +116,7 @@ func (e *eventRow) wait() {
 // eachEvent walks a partner's events behind a place, in their order.
 func eachEvent(tx domain.Tx, code domain.BalaiCode, after string, f func(eventRow) (goOn bool, err error)) error {
 	prefix := eventRow{Partner: code}.key()
-	return tx.Each(table.PartnerEvents, domain.NodeOwner, prefix+after, func(id string, decode func(any) error) (bool, error) {
+	return partnerEventsTable.Scan(tx, domain.NodeOwner, prefix+after, func(id string, decode func(*eventRow) error) (bool, error) {
 		if id == prefix+after || !strings.HasPrefix(id, prefix) {
 			return id == prefix+after, nil
 		}
@@ -141,7 +145,7 @@ func (s *Service) known(tx domain.Tx, code domain.BalaiCode, want func(*eventRow
 		e.Tries = nil
 		return &e
 	}
-	return s.events.Select(tx, table.PartnerEvents, withoutLog, func(e *eventRow) bool { return e.Partner == code && want(e) })
+	return s.events.Select(tx, partnerEventsTable.ReadOnly, withoutLog, func(e *eventRow) bool { return e.Partner == code && want(e) })
 }
 
 // newsOf returns what an event tells, if the program can still read that.

@@ -15,8 +15,6 @@ import (
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/partnerapp"
@@ -176,7 +174,7 @@ func (o Outcome) Wait(now time.Time) time.Duration {
 // note writes down a try. One at an address that the head has changed meanwhile does not count.
 func (s *Service) note(tx domain.Tx, tried hookRow, key string, out Outcome) error {
 	var e eventRow
-	found, err1 := tx.Get(table.PartnerEvents, domain.NodeOwner, key, &e)
+	found, err1 := partnerEventsTable.Get(tx, domain.NodeOwner, key, &e)
 	h, err2 := hookOf(tx, tried.Partner)
 	if err := cmp.Or(err1, err2); err != nil || !found || h.URL != tried.URL {
 		return err
@@ -262,7 +260,7 @@ func (s *Service) stop(tx domain.Tx, h *hookRow, why string) error {
 
 func (s *Service) tellHeads(tx domain.Tx, code domain.BalaiCode, kind string) error {
 	p, err1 := partner.Load(tx, code)
-	users, err2 := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	users, err2 := domain.UsersTable.Rows(tx, domain.NodeOwner)
 	var heads []domain.UserID
 	for _, u := range users {
 		if !u.Disabled && slices.Contains(u.Roles, domain.Head) {

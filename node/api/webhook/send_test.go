@@ -211,7 +211,7 @@ func TestAfterARestoreNothingIsSentUntilTheHeadSaysSo(t *testing.T) {
 		return errorOf(access.AuditTrail{Clock: w.now}.Suspend(tx, access.AfterBackup, w.now()))
 	}))
 	w.pass(time.Hour)
-	w.store.Drop(func(k domaintest.Key) bool { return k.ID == access.SuspensionRow }) // the review is done
+	w.store.Drop(func(k domaintest.Key) bool { return k.ID == access.SuspensionRow.ID }) // the review is done
 	w.pass(time.Hour)
 	if w.got(hospital, ""); must(w.Get(ctx, head, hospital)).Stopped != webhook.Restored || len(w.told) != 1 {
 		t.Errorf("it is not stopped, or the head was told %q", w.told)

@@ -284,7 +284,7 @@ func (w *world) got(code domain.BalaiCode, kinds string) (events []webhook.Event
 // edit changes the rows of a case behind the back of all features, as any future use case might.
 func edit[T any](w *world, t table.Name, owner string, f func(*T) (id string)) {
 	w.is(nil, w.store.Update(ctx, func(tx domain.Tx) error {
-		for _, row := range must(stored.Rows[T](tx, t, domain.CaseID(owner))) {
+		for _, row := range must(stored.As[T](t).Rows(tx, domain.CaseID(owner))) {
 			id := f(&row)
 			w.is(nil, tx.Put(t, owner, id, row))
 		}

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A phone sends the photos and the signature of an entry, and the form of a new person, as entries of their own.
@@ -34,7 +32,7 @@ func (e FieldEntry) isAttachedTo(main FieldEntry) bool {
 
 // redateAttachments gives the corrected day of an entry to its waiting attachments, which are then filed after it.
 func (a *attempt) redateAttachments(tx domain.Tx) error {
-	candidates, err := stored.Where(tx, table.FieldCards, func(c Card) bool {
+	candidates, err := fieldCardsTable.Where(tx, func(c Card) bool {
 		return c.mayBeAttachedTo(a.card) && domain.DayOf(c.At.In(a.cfg.Zone)) != a.day()
 	})
 	if err != nil {

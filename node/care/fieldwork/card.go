@@ -57,28 +57,32 @@ type Card struct {
 	FieldErrors []domain.FieldError `json:"faults,omitempty"` // of Refused
 }
 
+var fieldCardsTable = stored.Table[Card]{Name: table.FieldCards}
+
 // receiptRow says that an entry has arrived. Without a Card and unless Filed, it was discarded or erased.
 type receiptRow struct {
 	Filed bool          `json:"filed,omitempty"`
 	Case  domain.CaseID `json:"case,omitempty"` // of a new person
 }
 
+var fieldReceiptsTable = stored.Table[receiptRow]{Name: table.FieldReceipts}
+
 func (c Card) accepts(r Reason) bool { return slices.Contains(c.Accepted, r) }
 
 func readCard(tx domain.Tx, id string) (Card, error) {
-	return stored.Row[Card](tx, table.FieldCards, domain.NodeOwner, id)
+	return fieldCardsTable.Row(tx, domain.NodeOwner, id)
 }
 
 func childrenOf(tx domain.Tx, id string) ([]Card, error) {
-	return stored.Where(tx, table.FieldCards, func(c Card) bool { return c.Parent == id && c.ID != id })
+	return fieldCardsTable.Where(tx, func(c Card) bool { return c.Parent == id && c.ID != id })
 }
 
 func (c Card) save(tx domain.Tx) error {
-	return tx.Put(table.FieldCards, domain.NodeOwner, c.ID, c)
+	return fieldCardsTable.Put(tx, domain.NodeOwner, c.ID, c)
 }
 
 func (c Card) entry(tx domain.Tx) (FieldEntry, error) {
-	return stored.Need[FieldEntry](tx, table.FieldEntries, c.Owner, c.ID, errNoRecord)
+	return fieldEntriesTable.Need(tx, c.Owner, c.ID, errNoRecord)
 }
 
 func (c Card) remove(tx domain.Tx) error {

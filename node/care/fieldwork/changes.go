@@ -12,7 +12,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -178,7 +177,7 @@ func (s *Service) entryStates(r *domain.GuardedTx, by domain.Actor, ids []string
 
 func stateOf(tx domain.Tx, id string, waiting []Card) (EntryState, error) {
 	var receipt receiptRow
-	arrived, err := tx.Get(table.FieldReceipts, domain.NodeOwner, id, &receipt)
+	arrived, err := fieldReceiptsTable.Get(tx, domain.NodeOwner, id, &receipt)
 	switch {
 	case err != nil || !arrived:
 		return StateUnknown, err

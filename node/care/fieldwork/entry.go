@@ -13,6 +13,8 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -51,6 +53,8 @@ type FieldEntry struct {
 	Answers map[string]forms.Values `json:"answers,omitempty" doc:"Of a form, by section"`
 	Picture []byte                  `json:"picture,omitempty" doc:"Of a photo or a signature"`
 }
+
+var fieldEntriesTable = stored.Table[FieldEntry]{Name: table.FieldEntries}
 
 // ParseEntry checks only what is needed to keep an entry. Its use case checks the content.
 func ParseEntry(plain []byte) (e FieldEntry, _ error) {

@@ -11,8 +11,6 @@ import (
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/data/writehook"
 )
 
@@ -128,7 +126,7 @@ func (a *attempt) day() domain.Day { return domain.DayOf(a.card.At.In(a.cfg.Zone
 
 func (a *attempt) checkUnsettled(tx domain.Tx) error {
 	var receipt receiptRow
-	arrived, err1 := tx.Get(table.FieldReceipts, domain.NodeOwner, a.card.ID, &receipt)
+	arrived, err1 := fieldReceiptsTable.Get(tx, domain.NodeOwner, a.card.ID, &receipt)
 	card, err2 := readCard(tx, a.card.ID)
 	if err := errors.Join(err1, err2); err != nil {
 		return err
@@ -143,7 +141,7 @@ func (a *attempt) checkUnsettled(tx domain.Tx) error {
 // afterRegistration runs in the transaction that opens a case.
 func (a *attempt) afterRegistration(tx domain.Tx, opened []caseload.Registered) error {
 	isLater := func(e privacy.Erasure) bool { return e.Done.After(a.card.At) || e.Confirmed.After(a.card.At) }
-	erasures, err := stored.Where(tx, table.Erasures, isLater)
+	erasures, err := privacy.ErasuresTable.Where(tx, isLater)
 	if err := cmp.Or(err, a.checkUnsettled(tx)); err != nil {
 		return err
 	}
@@ -171,7 +169,7 @@ func (a *attempt) settle(tx domain.Tx, id domain.CaseID) (err error) {
 			return err
 		}
 	}
-	return tx.Put(table.FieldReceipts, domain.NodeOwner, a.card.ID, receipt)
+	return fieldReceiptsTable.Put(tx, domain.NodeOwner, a.card.ID, receipt)
 }
 
 // release gives the entries about a new person their case. If the node stops before they are filed, each is a task.
@@ -215,7 +213,7 @@ func (a *attempt) hold(tx *domain.GuardedTx) error {
 	if err != nil {
 		return err
 	}
-	if err := tx.Put(table.FieldReceipts, domain.NodeOwner, a.card.ID, receiptRow{}); err != nil {
+	if err := fieldReceiptsTable.Put(tx, domain.NodeOwner, a.card.ID, receiptRow{}); err != nil {
 		return err
 	}
 	switch {
@@ -229,7 +227,7 @@ func (a *attempt) hold(tx *domain.GuardedTx) error {
 	}
 	if a.isNew {
 		a.card.Owner = a.card.Case
-		if err := tx.Put(table.FieldEntries, string(a.card.Owner), a.card.ID, a.entry); err != nil {
+		if err := fieldEntriesTable.Put(tx, a.card.Owner, a.card.ID, a.entry); err != nil {
 			return err
 		}
 	}

@@ -66,10 +66,12 @@ type packRow struct {
 	Unsent   int       `json:"unsent,omitempty"`
 }
 
+var fieldPacksTable = stored.Table[packRow]{Name: table.FieldPacks}
+
 func (p packRow) expires() time.Time { return p.At.AddDate(0, 0, PackDays) }
 
 func readPack(tx domain.Tx, id string) (packRow, error) {
-	return stored.Row[packRow](tx, table.FieldPacks, domain.NodeOwner, id)
+	return fieldPacksTable.Row(tx, domain.NodeOwner, id)
 }
 
 // CheckSelection refuses cases that no pack could hold.
@@ -123,7 +125,7 @@ func (s *Service) Take(ctx context.Context, by domain.Actor, in NewFieldPack, la
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
-		return r.Put(table.FieldPacks, domain.NodeOwner, row.ID, row)
+		return fieldPacksTable.Put(r, domain.NodeOwner, row.ID, row)
 	})
 	return stored.ZeroOnError(pack, err)
 }

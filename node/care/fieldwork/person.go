@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -104,7 +103,7 @@ func (s *Service) personOf(
 }
 
 func openGoals(tx domain.Tx, id domain.CaseID) (goals []FieldGoal, _ error) {
-	plans, err := care.RecordsOf[care.Plan](tx, table.Plans, id)
+	plans, err := care.RecordsOf(tx, care.PlansTable, id)
 	plan := care.PlanOf(plans).Current
 	if plan == nil {
 		return nil, err

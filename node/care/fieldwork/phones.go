@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -41,7 +40,7 @@ type TakenPerson struct {
 
 // packsOf returns the packs of one phone, or of all, newest first.
 func packsOf(tx domain.Tx, device string) ([]packRow, error) {
-	packs, err := stored.Where(tx, table.FieldPacks, func(p packRow) bool { return device == "" || p.Device == device })
+	packs, err := fieldPacksTable.Where(tx, func(p packRow) bool { return device == "" || p.Device == device })
 	slices.SortFunc(packs, func(a, b packRow) int { return b.At.Compare(a.At) })
 	if err == nil && device != "" && len(packs) == 0 {
 		err = errNoRecord
@@ -164,7 +163,7 @@ func (s *Service) ReportLost(ctx context.Context, by domain.Actor, device string
 				continue
 			}
 			p.Lost = s.cfg.Now()
-			if err := r.Put(table.FieldPacks, domain.NodeOwner, p.ID, p); err != nil {
+			if err := fieldPacksTable.Put(r, domain.NodeOwner, p.ID, p); err != nil {
 				return err
 			}
 			if err := access.EndSessionsOf(r, by, p.User, p.Lost); err != nil {

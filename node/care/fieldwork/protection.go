@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -25,7 +23,7 @@ type Queue struct {
 
 // ReadQueue reads the cards of all waiting entries.
 func ReadQueue(tx domain.Tx, authorizer domain.Authorizer, match caseload.Matcher) (*Queue, error) {
-	cards, err := stored.Rows[Card](tx, table.FieldCards, domain.NodeOwner)
+	cards, err := fieldCardsTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -148,14 +147,14 @@ func formOf(r *domain.GuardedTx, id domain.CaseID, ref forms.Ref) (forms.Form, e
 	if form, found := forms.BuiltInByRef(ref); found {
 		return form, nil
 	}
-	form, err := stored.Row[forms.Form](r, table.Forms, domain.NodeOwner, ref)
+	form, err := forms.FormsTable.Row(r, domain.NodeOwner, ref)
 	if err != nil || form.Code != "" || id == "" {
 		return form, err
 	}
 	if _, open, err := r.Listed(domain.AddToCase, id); !open {
 		return form, err
 	}
-	return stored.Row[forms.Form](r, table.FormsThere, id, ref)
+	return forms.FormsThereTable.Row(r, id, ref)
 }
 
 func (c *Card) addGroups(groups ...domain.ConfidentialityGroup) {
@@ -167,7 +166,7 @@ func (a *attempt) locate(tx domain.Tx) (gone bool, err error) {
 	card := &a.card
 	if card.Case == "" && card.Parent != "" {
 		var receipt receiptRow
-		arrived, err1 := tx.Get(table.FieldReceipts, domain.NodeOwner, card.Parent, &receipt)
+		arrived, err1 := fieldReceiptsTable.Get(tx, domain.NodeOwner, card.Parent, &receipt)
 		parent, err2 := readCard(tx, card.Parent)
 		card.Case = receipt.Case
 		a.parentWaits = parent.Kind == KindPerson
@@ -183,7 +182,7 @@ func (a *attempt) locate(tx domain.Tx) (gone bool, err error) {
 		return false, err
 	}
 	// A case that was on the phone has existed here. Any other may be newer than the backup that this node came back from.
-	erasures, err := stored.Where(tx, table.Erasures, func(e privacy.Erasure) bool { return slices.Contains(e.Cases, card.Case) })
+	erasures, err := privacy.ErasuresTable.Where(tx, func(e privacy.Erasure) bool { return slices.Contains(e.Cases, card.Case) })
 	gone = card.Taken || len(erasures) > 0
 	if !gone {
 		card.Case = ""

@@ -5,14 +5,13 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks()}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Tasks: Tasks(s.cfg.Cases)}
 }
 
 // eventHandlers returns the handlers of domain events.
@@ -34,8 +33,8 @@ func (s *Service) tableHooks() []feature.TableHooks {
 		{Table: table.FieldPacks, Sweep: s.sweep},
 		{
 			Table: table.FieldEntries, Label: domain.Label{ID: "Isian dari lapangan", EN: "Entry from the field"},
-			Search: feature.Each(table.FieldCards, s.whoIsIn), Erase: s.erase,
-			Unfinished: feature.UnfinishedWhere(table.FieldCards, func(c Card) (bool, []domain.CaseID) { return true, []domain.CaseID{c.Case} }),
+			Search: feature.Each(fieldCardsTable, s.whoIsIn), Erase: s.erase,
+			Unfinished: feature.UnfinishedWhere(fieldCardsTable, func(c Card) (bool, []domain.CaseID) { return true, []domain.CaseID{c.Case} }),
 		},
 	}
 }
@@ -64,7 +63,7 @@ func (s *Service) erase(ctx context.Context, _ feature.Who, rows []feature.Row) 
 func (s *Service) sweep(ctx context.Context) error {
 	life := time.Duration(table.FieldPacks.Days()) * 24 * time.Hour
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		old, err := stored.IDsWhere(tx, table.FieldPacks, func(p packRow) bool { return domain.Since(s.cfg.Clock(), p.At) > life })
+		old, err := fieldPacksTable.IDsWhere(tx, func(p packRow) bool { return domain.Since(s.cfg.Clock(), p.At) > life })
 		if err != nil {
 			return err
 		}

@@ -18,7 +18,6 @@ import (
 	"serasi/node/cases/phoneseal"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -61,12 +60,12 @@ type ruleRow struct {
 	Private []byte `json:"private"`
 }
 
-const ruleSetting = "field work"
+var ruleSetting = stored.Setting[ruleRow]{ID: "field work"}
 
 var phoneNumber = regexp.MustCompile(`^\+?[0-9(][0-9 ().-]{4,24}$`)
 
 func readRule(tx domain.Tx) (ruleRow, error) {
-	return stored.Row[ruleRow](tx, table.Settings, domain.NodeOwner, ruleSetting)
+	return ruleSetting.Value(tx)
 }
 
 // Rule returns the rule to anybody who works at the balai.
@@ -94,7 +93,7 @@ func (s *Service) SetRule(ctx context.Context, by domain.Actor, rule FieldRule) 
 			return err
 		}
 		row.FieldRule = rule
-		return r.Put(table.Settings, domain.NodeOwner, ruleSetting, row)
+		return ruleSetting.Put(r, row)
 	})
 	return stored.ZeroOnError(rule, err)
 }
@@ -116,7 +115,7 @@ func mayEver(r *domain.GuardedTx, by domain.Actor) error {
 }
 
 func accountOf(tx domain.Tx, id domain.UserID) (domain.User, error) {
-	return stored.Row[domain.User](tx, table.Users, domain.NodeOwner, id)
+	return domain.UsersTable.Row(tx, domain.NodeOwner, id)
 }
 
 var errNoRecord = domain.NotFound.Because("there is no such record")

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 const (
@@ -89,7 +88,7 @@ func (s *Service) saveReport(ctx context.Context, by domain.Actor, packID string
 			return err
 		}
 		pack.Reported, pack.Unsent = s.cfg.Now(), unsent
-		return r.Put(table.FieldPacks, domain.NodeOwner, pack.ID, pack)
+		return fieldPacksTable.Put(r, domain.NodeOwner, pack.ID, pack)
 	})
 }
 

@@ -13,7 +13,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -101,7 +100,7 @@ func describe(r *domain.GuardedTx, card Card) (WaitingEntry, error) {
 		w.Parent = card.Parent
 	}
 	if card.Case == "" {
-		person, failed := stored.Row[FieldEntry](r, table.FieldEntries, domain.NodeOwner, cmp.Or(w.Parent, card.ID))
+		person, failed := fieldEntriesTable.Row(r, domain.NodeOwner, cmp.Or(w.Parent, card.ID))
 		if person.Kind == KindPerson {
 			w.Name = person.Values.One("name")
 		}

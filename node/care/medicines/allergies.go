@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // SetAllergies writes what the person does not bear; "" says that there is nothing. step is what the caller saw, 0 if
@@ -42,7 +41,7 @@ func (s Service) SetAllergies(
 		r = caseload.NewRecord(c.writer, next)
 		row := r
 		row.Data.Replaces = replaces
-		return caseload.PutRecords(c.writer, table.Allergies, row)
+		return caseload.PutRecords(c.writer, care.AllergiesTable, row)
 	})
 	return stored.ZeroOnError(r, err)
 }

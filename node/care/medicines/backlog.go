@@ -136,9 +136,11 @@ func (s Service) CheckReturn(ctx context.Context, by domain.Actor, id domain.Cas
 			}
 		}
 		check := medchart.ReturnCheck{At: now.UTC(), By: by.User, Changed: in.Changed != Unchanged, Misdated: c.MisdatedEnds()}
-		return c.loader.Tx.Put(table.ReturnChecks, string(id), s.base.NewID(), check)
+		return returnChecksTable.Put(c.loader.Tx, id, s.base.NewID(), check)
 	})
 }
+
+var returnChecksTable = stored.Table[medchart.ReturnCheck]{Name: table.ReturnChecks}
 
 // sayBackAfterEnd takes the check for "is back", if the person's transfer has ended and no balai has them. Releases before 1.0
 // brought such a person back by themselves, so a program that was written for them records only the check.

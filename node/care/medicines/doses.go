@@ -14,7 +14,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/data/writehook"
 )
 
@@ -282,13 +281,13 @@ func (c *change) saveEntries(entries []medchart.Entry) error {
 		}
 		rounds = append(rounds, round)
 	}
-	return caseload.PutRecords(c.writer, table.Rounds, rounds...)
+	return caseload.PutRecords(c.writer, care.RoundsTable, rounds...)
 }
 
 func (c *change) nextRound(day domain.Day) (care.Record[care.Round], error) {
 	fresh, prefix := caseload.NewRecord(c.writer, care.Round{Day: day}), care.RoundPrefix(day)
 	fresh.ID = care.ID(prefix) + fresh.ID[len(prefix):]
-	all, err := stored.WithPrefix[care.Record[care.Round]](c.loader.Tx, table.Rounds, fresh.Case, prefix)
+	all, err := care.RoundsTable.WithPrefix(c.loader.Tx, fresh.Case, prefix)
 	for _, r := range all {
 		if r.Balai == fresh.Balai && r.By == fresh.By && r.Data.Day == day {
 			r.Version++

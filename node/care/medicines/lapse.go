@@ -8,8 +8,6 @@ import (
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/care/medchart"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -18,7 +16,7 @@ func (l Loader) transfer(id domain.HandoffID) (referral.Stored, error) {
 	if id == "" {
 		return referral.Stored{}, nil
 	}
-	return stored.Row[referral.Stored](l.Tx, table.Handoffs, domain.NodeOwner, id)
+	return referral.StoredHandoffsTable.Row(l.Tx, domain.NodeOwner, id)
 }
 
 // addJourney adds the absences of a transfer. latest says how the newest one ends, if the person has not come back from it.
@@ -61,7 +59,7 @@ func (l Loader) addThaw(h *medchart.History, c domain.Case, ended domain.History
 		l.addJourney(h, transfer, medchart.Absence{})
 		return nil
 	}
-	link, err := stored.Row[caseload.HandoffLink](l.Tx, table.CaseHandoffs, c.ID, ended.Handoff)
+	link, err := caseload.CaseHandoffsTable.Row(l.Tx, c.ID, ended.Handoff)
 	if err != nil {
 		return err
 	}

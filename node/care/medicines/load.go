@@ -10,8 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // usualEntries is room for the doses of two days.
@@ -83,7 +81,7 @@ func (l Loader) Load(c domain.Case) (File, error) {
 	if err := l.addAbsences(h, person.Cases); err != nil {
 		return File{}, err
 	}
-	h.ReturnChecks, err = stored.Rows[medchart.ReturnCheck](l.Tx, table.ReturnChecks, c.ID)
+	h.ReturnChecks, err = returnChecksTable.Rows(l.Tx, c.ID)
 	if err != nil {
 		return File{}, err
 	}
@@ -99,7 +97,7 @@ func (l Loader) Load(c domain.Case) (File, error) {
 func (l Loader) stepsOf(cases []domain.Case) ([][]medchart.Step, error) {
 	all := make([][]medchart.Step, len(cases))
 	for i, c := range cases {
-		steps, err := stored.Rows[medchart.Step](l.Tx, table.Medicines, c.ID)
+		steps, err := care.MedicinesTable.Rows(l.Tx, c.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -125,7 +123,7 @@ func (l Loader) addMedicines(h *medchart.History, c domain.Case, steps []medchar
 	default:
 		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], ended)
 	}
-	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, c.ID, c.ID)
+	digest, err := medchart.DoseDigestsTable.Row(l.Tx, c.ID, c.ID)
 	if err != nil {
 		return err
 	}
@@ -143,7 +141,8 @@ func (l Loader) addMedicines(h *medchart.History, c domain.Case, steps []medchar
 
 // addEntries reads the days from one until before another. Either may be "".
 func (l Loader) addEntries(h *medchart.History, id domain.CaseID, from, before domain.Day) error {
-	return l.Tx.Each(table.Rounds, string(id), care.RoundPrefix(from), func(row string, decode func(any) error) (bool, error) {
+	first := care.RoundPrefix(from)
+	return care.RoundsTable.Scan(l.Tx, id, first, func(row string, decode func(*care.Record[care.Round]) error) (bool, error) {
 		if before != "" && row >= care.RoundPrefix(before) {
 			return false, nil
 		}
@@ -180,7 +179,7 @@ const toDoctor = "rumah sakit"
 func (l Loader) addAbsences(h *medchart.History, cases []domain.Case) error {
 	var stays []care.Record[care.Stay]
 	for _, c := range cases {
-		own, err := stored.Rows[care.Record[care.Stay]](l.Tx, table.Stays, c.ID)
+		own, err := care.StaysTable.Rows(l.Tx, c.ID)
 		if err != nil {
 			return err
 		}
@@ -216,7 +215,7 @@ func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
 	if len(h.Steps) == 0 && c.From == "" {
 		return nil
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](l.Tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(l.Tx, c.ID)
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
-	"serasi/node/domain/data/table"
 )
 
 // A ReportedEntry is something that a partner has reported, as the chart shows it.
@@ -72,6 +71,6 @@ func (s Service) CompareReported(ctx context.Context, by domain.Actor, id domain
 			return nil
 		}
 		row := caseload.NewRecord(c.writer, care.ReportedFact{Compared: []care.ID{report}})
-		return caseload.PutRecords(c.writer, table.ReportedFacts, row)
+		return caseload.PutRecords(c.writer, care.ReportedFactsTable, row)
 	})
 }

@@ -8,9 +8,9 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -59,7 +59,7 @@ func (Service) eventHandlers() feature.EventHandlers {
 }
 
 // upgradedRow is the id of medchart.History.Upgraded in table.Settings.
-const upgradedRow = "doses open since"
+var upgradedRow = stored.Setting[time.Time]{ID: "doses open since"}
 
 // NoteUpgrade stores when this node first ran with this chart. It must be called at each start. It also repairs a
 // time that a wrong clock has put in the future, which would keep every dose from being asked for.
@@ -69,11 +69,11 @@ func (s Service) NoteUpgrade(ctx context.Context) error {
 	if err != nil || !since.IsZero() && !since.After(now) {
 		return err
 	}
-	return s.base.Store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Settings, domain.NodeOwner, upgradedRow, now) })
+	return s.base.Store.Update(ctx, func(tx domain.Tx) error { return upgradedRow.Put(tx, now) })
 }
 
 func upgraded(tx domain.Tx) (time.Time, error) {
-	return stored.Row[time.Time](tx, table.Settings, domain.NodeOwner, upgradedRow)
+	return upgradedRow.Value(tx)
 }
 
 // A change is one use case on the medicines of one case.
@@ -135,7 +135,7 @@ func (s Service) write(ctx context.Context, by domain.Actor, id domain.CaseID, i
 func digestDay(now time.Time) domain.Day { return domain.DayOf(now).Plus(-1) }
 
 func (l Loader) renewDigest(c domain.Case) error {
-	old, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, c.ID, c.ID)
+	old, err := medchart.DoseDigestsTable.Row(l.Tx, c.ID, c.ID)
 	if err != nil || old.Before == digestDay(l.Now) {
 		return err
 	}
@@ -147,23 +147,23 @@ func (l Loader) putDigest(c domain.Case) error {
 	if err != nil || len(file.Lines()) == 0 {
 		return err
 	}
-	return l.Tx.Put(table.DoseDigests, string(c.ID), string(c.ID), file.Digest(digestDay(l.Now)))
+	return medchart.DoseDigestsTable.Put(l.Tx, c.ID, c.ID, file.Digest(digestDay(l.Now)))
 }
 
 // putStep stores a step. One that changes no earlier day keeps the digest, so that no older dose is read.
 func (c *change) putStep(row medchart.Step) error {
 	l := c.loader
-	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, row.Case, row.Case)
+	digest, err := medchart.DoseDigestsTable.Row(l.Tx, row.Case, row.Case)
 	if err != nil {
 		return err
 	}
-	if err := caseload.PutRecords(c.writer, table.Medicines, row); err != nil {
+	if err := caseload.PutRecords(c.writer, care.MedicinesTable, row); err != nil {
 		return err
 	}
 	if digest.Before > digestDay(l.Now) || !digest.Survives(row, l.Now.Location()) {
 		return nil
 	}
-	if err := l.Tx.Put(table.DoseDigests, string(row.Case), string(row.Case), digest); err != nil {
+	if err := medchart.DoseDigestsTable.Put(l.Tx, row.Case, row.Case, digest); err != nil {
 		return err
 	}
 	l.First, l.Last = digest.Before.Plus(-countedDays), digest.Before

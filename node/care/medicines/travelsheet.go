@@ -174,7 +174,7 @@ func (s Service) offerOf(tx domain.Tx, c domain.Case) (referral.Stored, error) {
 	if c.State != domain.OnOffer {
 		return referral.Stored{}, errNoJourney
 	}
-	h, err := stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, c.Handoff)
+	h, err := referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, c.Handoff)
 	if err != nil || journey.PlaceOf(h).HasLeftSender() {
 		return h, err
 	}
@@ -197,7 +197,7 @@ func (s Service) addTraveller(sheet *TravelSheet, tx domain.Tx, by domain.Actor,
 }
 
 func journeyText(tx domain.Tx, h referral.Stored) (string, error) {
-	told, err := stored.Row[referral.Told](tx, table.Correspondence, h.Held, h.ID)
+	told, err := referral.ToldTable.Row(tx, h.Held, h.ID)
 	if err != nil || told.Summary == nil {
 		return "", err
 	}
@@ -282,7 +282,7 @@ func lastChange(tx domain.Tx, c domain.Case, chart *medchart.Chart, person casel
 			times = append(times, a.From)
 		}
 	}
-	retractions, err := stored.Rows[caseload.RetractionRow](tx, table.Retractions, c.ID)
+	retractions, err := caseload.RetractionsTable.Rows(tx, c.ID)
 	for _, r := range retractions {
 		if slices.ContainsFunc(r.Rows, isOfChart) {
 			times = append(times, r.At, r.Undone)

@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -28,7 +26,7 @@ type listReturn listUpdate
 type openLists struct{ *Service }
 
 func (s openLists) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
-	all, err := stored.Rows[Trip](tx, table.Trips, domain.NodeOwner)
+	all, err := TripsTable.Rows(tx, domain.NodeOwner)
 	for _, t := range slices.DeleteFunc(all, func(t Trip) bool { return t.Erased }) {
 		for _, share := range t.Shares {
 			open = append(open, peerqueue.OpenItem{With: share.Balai, ID: t.ID, Awaited: t.Closed == ""})

@@ -4,7 +4,7 @@ import "serasi/node/platform/feature"
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks()}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.

@@ -1,10 +1,6 @@
 package outreach
 
-import (
-	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
-)
+import "serasi/node/domain"
 
 // A CountedTrip is what a month needs of a trip.
 type CountedTrip struct {
@@ -15,7 +11,7 @@ type CountedTrip struct {
 
 // Counted reads all trips.
 func Counted(tx domain.Tx) (list []CountedTrip, err error) {
-	trips, err := stored.Rows[tripRow](tx, table.Trips, domain.NodeOwner)
+	trips, err := tripRowsTable.Rows(tx, domain.NodeOwner)
 	for _, t := range trips {
 		list = append(list, CountedTrip{t.ID, t.Began, t.MetOn})
 	}

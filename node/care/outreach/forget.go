@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
@@ -16,11 +15,10 @@ func (s *Service) tableHooks() []feature.TableHooks {
 		Table: table.TripPeople,
 		Label: domain.Label{ID: "Baris dalam daftar penjangkauan", EN: "A line on the list of a trip"},
 		Sweep: s.Sweep,
-		Mend:  s.DropOldWords,
-		Unfinished: feature.UnfinishedWhere(table.Trips, func(t tripRow) (bool, []domain.CaseID) {
+		Unfinished: feature.UnfinishedWhere(tripRowsTable, func(t tripRow) (bool, []domain.CaseID) {
 			return t.Waiting > 0, nil
 		}),
-		Search: feature.Each(table.TripPeople, func(_ domain.Tx, p personRow, r *feature.Row) error {
+		Search: feature.Each(tripPeopleTable, func(_ domain.Tx, p personRow, r *feature.Row) error {
 			r.Cases, r.Names, r.Number, r.Day = append(p.Earlier, p.Case), []string{p.Name}, p.Number, domain.DayOf(p.At.In(s.cfg.Zone))
 			return nil
 		}),
@@ -38,7 +36,7 @@ func (s *Service) Sweep(ctx context.Context) error {
 		return t.Key != "" && t.Closed != "" && t.Waiting == 0 && t.Closed.Plus(KeepDays) <= s.cfg.Today()
 	}
 	err := s.cfg.Store.View(func(tx domain.Tx) (err error) {
-		all, err = stored.Rows[tripRow](tx, table.Trips, domain.NodeOwner)
+		all, err = tripRowsTable.Rows(tx, domain.NodeOwner)
 		return err
 	})
 	if err != nil || !slices.ContainsFunc(all, isDue) {
@@ -82,7 +80,7 @@ func (s *Service) Sweep(ctx context.Context) error {
 // words: it may be a namesake who waits.
 func forgetLine(tx domain.Tx, cases []domain.CaseID, r feature.Row) error {
 	var p personRow
-	if found, err := tx.Get(table.TripPeople, r.Owner, r.ID, &p); err != nil || !found {
+	if found, err := tripPeopleTable.Get(tx, r.Owner, r.ID, &p); err != nil || !found {
 		return err
 	}
 	if slices.ContainsFunc(r.Cases, func(id domain.CaseID) bool { return slices.Contains(cases, id) }) {
@@ -90,7 +88,7 @@ func forgetLine(tx domain.Tx, cases []domain.CaseID, r feature.Row) error {
 		p.Case, p.Earlier = "", nil
 	}
 	p.strip()
-	return tx.Put(table.TripPeople, r.Owner, r.ID, p)
+	return tripPeopleTable.Put(tx, r.Owner, r.ID, p)
 }
 
 // What remains of the line of an erased case.
@@ -112,7 +110,7 @@ func (t tripRow) dropNames(tx domain.Tx, pick func(*personRow) bool) error {
 	for _, p := range people {
 		if pick(&p) {
 			p.strip()
-			if err := tx.Put(table.TripPeople, t.Key, p.Number, p); err != nil {
+			if err := tripPeopleTable.Put(tx, t.Key, p.Number, p); err != nil {
 				return err
 			}
 		}

@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -96,7 +94,7 @@ func read[T any](ctx context.Context, s *Service, by domain.Actor, what string, 
 // Trips lists the trips of this balai, and those to which it was invited.
 func (s *Service) Trips(ctx context.Context, by domain.Actor, q Query) (TripList, error) {
 	return read(ctx, s, by, "read trips", func(r *domain.GuardedTx, list *TripList) error {
-		all, err := stored.Rows[Trip](r, table.Trips, domain.NodeOwner)
+		all, err := TripsTable.Rows(r, domain.NodeOwner)
 		if err != nil {
 			return err
 		}

@@ -66,7 +66,7 @@ func (s *Service) nextNumber(tx domain.Tx, t *tripRow) (string, error) {
 
 // linesCounted returns the numbers of the lines with one count, whatever their tag.
 func (t tripRow) linesCounted(tx domain.Tx, plain string) (numbers []string, err error) {
-	err = tx.Each(table.TripPeople, t.Key, plain, func(number string, decode func(any) error) (bool, error) {
+	err = tripPeopleTable.Scan(tx, t.Key, plain, func(number string, decode func(*personRow) error) (bool, error) {
 		if count, _ := splitNumber(number); count != plain {
 			return false, nil
 		}
@@ -90,7 +90,7 @@ func (t tripRow) displace(tx domain.Tx, p, other personRow) (personRow, error) {
 		return fmt.Sprintf("%s-%X", plain, sum[:2])
 	}
 	number, was := p.Number, aside(other)
-	if _, err := tx.Get(table.TripPeople, t.Key, was, &other); err != nil {
+	if _, err := tripPeopleTable.Get(tx, t.Key, was, &other); err != nil {
 		return other, err
 	}
 	other.Number, other.Displaced = number, false
@@ -98,5 +98,5 @@ func (t tripRow) displace(tx domain.Tx, p, other personRow) (personRow, error) {
 	if err := tx.Delete(table.TripPeople, t.Key, was); err != nil {
 		return other, err
 	}
-	return other, tx.Put(table.TripPeople, t.Key, p.Number, p)
+	return other, tripPeopleTable.Put(tx, t.Key, p.Number, p)
 }

@@ -102,6 +102,8 @@ type personRow struct {
 	Bare bool `json:"bare,omitempty"`
 }
 
+var tripPeopleTable = stored.Table[personRow]{Name: table.TripPeople}
+
 // mark takes what a balai said at a time, unless it has said something since. Earlier releases
 // name no time.
 func (p *personRow) mark(by domain.BalaiCode, taken bool, at time.Time) {
@@ -130,13 +132,13 @@ func (t tripRow) people(tx domain.Tx) ([]personRow, error) {
 	if t.Erased {
 		return nil, nil
 	}
-	rows, err := stored.Rows[personRow](tx, table.TripPeople, domain.CaseID(t.Key))
+	rows, err := tripPeopleTable.Rows(tx, domain.CaseID(t.Key))
 	return slices.DeleteFunc(rows, func(p personRow) bool { return p.Need == "" }), err
 }
 
 func (t tripRow) person(tx domain.Tx, number string) (p personRow, err error) {
 	if !t.Erased && listNumber.MatchString(number) {
-		_, err = tx.Get(table.TripPeople, t.Key, number, &p)
+		_, err = tripPeopleTable.Get(tx, t.Key, number, &p)
 	}
 	if err == nil && p.Need == "" {
 		err = domain.NotFound.Because("nobody on the list has this number")
@@ -155,7 +157,7 @@ func (s *Service) putPerson(tx domain.Tx, t *tripRow, p personRow, taken bool) e
 func (t *tripRow) putChanged(tx domain.Tx, p personRow) error {
 	t.noteChange()
 	p.First, p.Change = cmp.Or(p.First, p.Change), t.Changes
-	return tx.Put(table.TripPeople, t.Key, p.Number, p)
+	return tripPeopleTable.Put(tx, t.Key, p.Number, p)
 }
 
 // A ListNumber is what a person is told, so that another team finds their line.

@@ -8,8 +8,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -254,7 +252,7 @@ func (t *tripRow) takePlan(u listUpdate) error {
 }
 
 func checkRoomForHost(tx domain.Tx, host domain.BalaiCode) error {
-	all, err := stored.Rows[Trip](tx, table.Trips, domain.NodeOwner)
+	all, err := TripsTable.Rows(tx, domain.NodeOwner)
 	if len(slices.DeleteFunc(all, func(t Trip) bool { return t.Host != host || t.Closed != "" })) >= maxOpenOfHost {
 		return errBadUpdate
 	}
@@ -277,7 +275,7 @@ func (s *Service) rowFor(tx domain.Tx, t tripRow, by domain.BalaiCode, line line
 			return p, errBadUpdate
 		}
 	}
-	_, err := tx.Get(table.TripPeople, t.Key, p.Number, &p)
+	_, err := tripPeopleTable.Get(tx, t.Key, p.Number, &p)
 	return p, err
 }
 
@@ -314,5 +312,5 @@ func (s *Service) receiveLine(tx domain.Tx, t tripRow, from domain.BalaiCode, li
 	}
 	p.mark(from, line.Taken, line.Marked)
 	p.Bare = p.Bare || line.Bare
-	return tx.Put(table.TripPeople, t.Key, p.Number, p.settled(s.cfg.Balai))
+	return tripPeopleTable.Put(tx, t.Key, p.Number, p.settled(s.cfg.Balai))
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
@@ -81,6 +82,8 @@ type Trip struct {
 	Version uint64           `json:"version" doc:"Of the plan"`
 }
 
+var TripsTable = stored.ReadOnly[Trip]{Name: table.Trips}
+
 // OpenTo reports whether by may see the people of t and work on it.
 func (t Trip) OpenTo(by domain.Actor) bool {
 	return by.User == t.By || slices.Contains(t.Team, by.User) ||
@@ -102,14 +105,16 @@ type tripRow struct {
 	MetOn map[domain.Day]int `json:"metOn,omitempty"` // Written, by day
 }
 
-func (t tripRow) put(tx domain.Tx) error { return tx.Put(table.Trips, domain.NodeOwner, t.ID, t) }
+var tripRowsTable = stored.Table[tripRow]{Name: table.Trips}
+
+func (t tripRow) put(tx domain.Tx) error { return tripRowsTable.Put(tx, domain.NodeOwner, t.ID, t) }
 
 var errClosed = domain.Conflict.Because("this trip is closed")
 
 func loadTrip(tx domain.Tx, id string) (t tripRow, err error) {
 	found := false
 	if domain.IsID(id) {
-		found, err = tx.Get(table.Trips, domain.NodeOwner, id, &t)
+		found, err = tripRowsTable.Get(tx, domain.NodeOwner, id, &t)
 	}
 	if err == nil && !found {
 		err = domain.NotFound.Because("there is no such trip")

@@ -6,8 +6,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // told is p as people and other balai get it. The words of somebody who was taken on may still be
@@ -53,7 +51,7 @@ func (s *Service) DropOldWords(ctx context.Context) error {
 	}
 	var due []string
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		trips, err := stored.Rows[tripRow](tx, table.Trips, domain.NodeOwner)
+		trips, err := tripRowsTable.Rows(tx, domain.NodeOwner)
 		for _, t := range trips {
 			people, unread := unsettled(tx, t)
 			if err = errors.Join(err, unread); len(people) > 0 {
@@ -89,5 +87,5 @@ func (t *tripRow) putSettled(tx domain.Tx, p personRow) error {
 	if p.Waits() { // its mark was taken back, so other balai show it too
 		return t.putChanged(tx, p)
 	}
-	return tx.Put(table.TripPeople, t.Key, p.Number, p)
+	return tripPeopleTable.Put(tx, t.Key, p.Number, p)
 }

@@ -12,7 +12,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -65,7 +64,7 @@ func (r request) class(id care.ID, day domain.Day) (c class, _ error) {
 		return c, err
 	}
 	missing := domain.NotFound.Because("there is no such record")
-	course, err1 := stored.Need[workshop.Course](r.tx, table.Courses, domain.NodeOwner, id, missing)
+	course, err1 := workshop.CoursesTable.Need(r.tx, domain.NodeOwner, id, missing)
 	ids, err2 := place.Cases(r.tx)
 	own, err3 := access.Authorizer{Clock: r.base.Clock}.Workplaces(r.tx, r.by)
 	if err := cmp.Or(err1, err2, err3); err != nil {
@@ -90,7 +89,7 @@ func (r request) addParticipant(to *class, id domain.CaseID) error {
 	if person == nil || err != nil {
 		return err
 	}
-	provisions, err := stored.Rows[care.Record[care.Provision]](r.tx, table.Provisions, id)
+	provisions, err := care.ProvisionsTable.Rows(r.tx, id)
 	day := to.service.Day
 	place, attends := domain.First(care.CurrentProvisions(provisions), func(p care.Record[care.Provision]) bool {
 		return p.Data.Course == to.course.ID && p.Data.TakesPartOn(day)
@@ -134,7 +133,7 @@ func (c class) isRecordedBy(s care.Service) bool {
 
 // recorded returns the id of the service that this balai has recorded for a class, or "".
 func (r request) recorded(id domain.CaseID, c class) (care.ID, error) {
-	all, err := stored.Rows[care.Record[care.Service]](r.tx, table.Services, id)
+	all, err := care.ServicesTable.Rows(r.tx, id)
 	if err != nil {
 		return "", err
 	}

@@ -11,7 +11,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -64,7 +63,7 @@ func (r request) dormitory(id care.ID) (care.Dormitory, error) {
 	if !domain.IsID(string(id)) {
 		return care.Dormitory{}, missing
 	}
-	return stored.Need[care.Dormitory](r.tx, table.Houses, domain.NodeOwner, id, missing)
+	return care.HousesTable.Need(r.tx, domain.NodeOwner, id, missing)
 }
 
 // findOccupant returns nil unless the user may know that the person lives in the house.
@@ -98,7 +97,7 @@ func (r request) occupants(dormitory care.Dormitory, only domain.CaseID) (list [
 	}
 	byRoom := func(a, b care.Bed) int { return firstOfRoom[a.Room] - firstOfRoom[b.Room] }
 	for _, bed := range slices.SortedStableFunc(slices.Values(dormitory.Beds), byRoom) {
-		use, err := stored.Row[caseload.BedUse](r.tx, table.Beds, domain.NodeOwner, bed.ID)
+		use, err := caseload.BedsTable.Row(r.tx, domain.NodeOwner, bed.ID)
 		var o *occupant
 		if err == nil && (only == "" || only == use.Case) {
 			o, err = r.findOccupant(dormitory, use.Case)
@@ -134,7 +133,7 @@ func (s *Service) Dormitory(ctx context.Context, by domain.Actor, id care.ID, q 
 		if out.GrantNotice, err = r.grantNotice(); err != nil {
 			return err
 		}
-		out.RollCall, err = stored.Row[RollCallStamp](r.tx, table.RollCalls, domain.NodeOwner, id)
+		out.RollCall, err = rollCallsTable.Row(r.tx, domain.NodeOwner, id)
 		return err
 	})
 	slices.SortStableFunc(out.Events, func(a, b DormitoryEvent) int { return b.At.Compare(a.At) })
@@ -172,7 +171,7 @@ func (r request) absenceOn(o occupant, day domain.Day) (*care.Absence, error) {
 
 // recordedAbsence returns the absence that covers a day in any stay of the case at this balai, or nil.
 func (r request) recordedAbsence(id domain.CaseID, day domain.Day) (*care.Absence, error) {
-	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, id)
+	stays, err := care.StaysTable.Rows(r.tx, id)
 	if err != nil {
 		return nil, err
 	}

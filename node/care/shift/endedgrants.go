@@ -3,10 +3,7 @@ package shift
 import (
 	"slices"
 
-	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
 	"serasi/node/referrals/directory"
@@ -50,7 +47,7 @@ func (r request) grantNotice() (*GrantNotice, error) {
 			notice.Heads = append(notice.Heads, m.Name)
 		}
 	}
-	profile, err := stored.Row[directory.Profile](r.tx, table.Settings, domain.NodeOwner, caseload.ProfileRow)
+	profile, err := directory.ProfileRow.Value(r.tx)
 	notice.Phone = profile.Phone
 	return &notice, err
 }

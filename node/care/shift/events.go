@@ -7,9 +7,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
-	"serasi/node/domain/danger"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // An EventKind is something that the next shift must know.
@@ -39,7 +36,7 @@ type DormitoryEvent struct {
 
 // incidents goes by the entries that each incident leaves beside its note, so that years of notes are not read.
 func (r request) incidents(o occupant, since time.Time) (events []DormitoryEvent, _ error) {
-	entries, err := stored.Rows[care.Record[danger.Entry]](r.tx, table.Dangers, o.ID())
+	entries, err := care.DangersTable.Rows(r.tx, o.ID())
 	for _, entry := range entries {
 		if entry.Data.Reported == "" || entry.Written.Before(since) {
 			continue
@@ -56,7 +53,7 @@ func (r request) incidents(o occupant, since time.Time) (events []DormitoryEvent
 }
 
 func (r request) incident(o occupant, id string) (_ DormitoryEvent, readable bool, _ error) {
-	note, err := stored.Row[domain.Note](r.tx, table.Notes, o.ID(), id)
+	note, err := domain.NotesTable.Row(r.tx, o.ID(), id)
 	if err != nil {
 		return DormitoryEvent{}, false, err
 	}
@@ -64,7 +61,7 @@ func (r request) incident(o occupant, id string) (_ DormitoryEvent, readable boo
 		shown, err := o.ReadNote(note)
 		return DormitoryEvent{Kind: Incident, At: note.At, State: note.Event}, shown != nil, err
 	}
-	entry, err := stored.Row[care.Record[care.Incident]](r.tx, table.CareIncidents, o.ID(), id)
+	entry, err := care.CareIncidentsTable.Row(r.tx, o.ID(), id)
 	return DormitoryEvent{Kind: Incident, At: entry.Written, State: entry.Data.Kind}, entry.ID != "" && o.ReadsFile(), err
 }
 

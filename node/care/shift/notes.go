@@ -12,7 +12,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/table"
 )
 
 // DailyNotes are progress notes about the residents of a house.
@@ -114,7 +113,7 @@ func (x *oldNotes) writtenSince(tx domain.Tx, id domain.CaseID, since time.Time)
 		old = oldIDs{}
 	}
 	var aged []uint64
-	err := tx.Each(table.Notes, string(id), "", func(row string, decode func(any) error) (bool, error) {
+	err := domain.NotesTable.Scan(tx, id, "", func(row string, decode func(*domain.Note) error) (bool, error) {
 		hash := maphash.String(idSeed, row)
 		if _, isOld := slices.BinarySearch(old.hashes, hash); isOld {
 			return true, nil

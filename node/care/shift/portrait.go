@@ -18,6 +18,8 @@ type portrait struct {
 	JPEG []byte `json:"jpeg"`
 }
 
+var portraitsTable = stored.Table[portrait]{Name: table.Portraits}
+
 // A PortraitChoice names one of the documents of a case.
 type PortraitChoice struct {
 	Document domain.DocumentID `json:"document,omitempty" doc:"A JPEG or PNG of the kind photo; left out: no portrait"`
@@ -32,7 +34,7 @@ func portraitDocument(tx domain.Tx, id domain.CaseID) (string, error) {
 	if document == "" {
 		return "", err
 	}
-	if found, err := tx.Get(table.Documents, string(id), document, new(struct{})); !found {
+	if found, err := stored.Has(tx, table.Documents, id, document); !found {
 		return "", err
 	}
 	return document, nil
@@ -73,12 +75,12 @@ func (s *Service) SetPortrait(ctx context.Context, by domain.Actor, id domain.Ca
 		if picture == nil {
 			return unusable
 		}
-		document, err := stored.Row[domain.Document](tx, table.Documents, id, in.Document)
+		document, err := domain.DocumentsTable.Row(tx, id, in.Document)
 		if !CanBePortrait(document) {
 			return cmp.Or(err, unusable)
 		}
 		tx.Line.Document = in.Document
-		return tx.Put(table.Portraits, string(id), string(in.Document), portrait{picture})
+		return portraitsTable.Put(tx, id, in.Document, portrait{picture})
 	})
 }
 
@@ -94,7 +96,7 @@ func (s *Service) Portrait(ctx context.Context, by domain.Actor, id domain.CaseI
 		if person == nil || document == "" {
 			return cmp.Or(err1, err2, domain.NotFound.Because("there is no such document"))
 		}
-		row, err2 = stored.Row[portrait](r.tx, table.Portraits, id, document)
+		row, err2 = portraitsTable.Row(r.tx, id, document)
 		return cmp.Or(err1, err2)
 	})
 	return stored.ZeroOnError(row.JPEG, err)

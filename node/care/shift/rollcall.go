@@ -42,6 +42,8 @@ type RollCallStamp struct {
 	By domain.UserID `json:"by"`
 }
 
+var rollCallsTable = stored.Table[RollCallStamp]{Name: table.RollCalls}
+
 // StateOf returns the state of a roll call that an absence stands for.
 func StateOf(away *care.Absence) string {
 	if away == nil {
@@ -66,14 +68,14 @@ func (s *Service) TakeRollCall(ctx context.Context, by domain.Actor, id care.ID,
 		if err := r.checkWorksAt(dormitory); err != nil || day != s.base.Today() {
 			return err
 		}
-		return r.tx.Put(table.RollCalls, domain.NodeOwner, string(id), RollCallStamp{At: s.base.Clock().UTC(), By: by.User})
+		return rollCallsTable.Put(r.tx, domain.NodeOwner, id, RollCallStamp{At: s.base.Clock().UTC(), By: by.User})
 	})
 }
 
 // checkWorksAt keeps somebody who sees no resident from saying that all were counted.
 func (r request) checkWorksAt(dormitory care.Dormitory) error {
 	for _, bed := range dormitory.Beds {
-		use, err := stored.Row[caseload.BedUse](r.tx, table.Beds, domain.NodeOwner, bed.ID)
+		use, err := caseload.BedsTable.Row(r.tx, domain.NodeOwner, bed.ID)
 		if err != nil {
 			return err
 		}

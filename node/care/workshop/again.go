@@ -6,8 +6,6 @@ import (
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -18,7 +16,7 @@ const Forgotten = "forgotten"
 type openOrders struct{ *Service }
 
 func (openOrders) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
-	placed, err := stored.Rows[placedOrder](tx, table.PlacedOrders, domain.NodeOwner)
+	placed, err := placedOrdersTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
@@ -20,7 +19,7 @@ const (
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), OnWrite: s.Wrote, Run: s.Run}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), Run: s.Run, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.
@@ -102,7 +101,7 @@ func (s *Service) saveAsNode(tx domain.Tx, r provision) error {
 
 // answerHandover withdraws the orders of a case: the balai that has it now orders for itself.
 func (s *Service) answerHandover(tx domain.Tx, h feature.Handover) error {
-	all, err := stored.Rows[provision](tx, table.Provisions, h.Case.ID)
+	all, err := care.ProvisionsTable.Rows(tx, h.Case.ID)
 	if err != nil {
 		return err
 	}

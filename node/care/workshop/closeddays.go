@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
+	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
@@ -28,19 +28,23 @@ func (s *Service) tellOfClosedDays(tx domain.Tx, changed feature.ChangedCalendar
 
 func (s *Service) tellOfFittings(tx domain.Tx, in table.Name, days []domain.Day) error {
 	var met []Order
-	err := tx.All(in, func(_, _ string, decode func(any) error) (bool, error) {
-		var o Order
-		var err error
-		if in == table.WorkOrders {
-			err = decode(&o)
-		} else {
-			err = decode(&o.Record)
-		}
+	note := func(o Order) {
 		if o.Data.IsAwaited() && slices.Contains(days, o.Data.Work.Appointment) {
 			met = append(met, o)
 		}
-		return true, err
-	})
+	}
+	var err error
+	if in == table.WorkOrders {
+		err = workOrdersTable.All(tx, func(_, _ string, o Order) error {
+			note(o)
+			return nil
+		})
+	} else {
+		err = care.ProvisionsTable.All(tx, func(_, _ string, r care.Record[care.Provision]) error {
+			note(Order{Record: r})
+			return nil
+		})
+	}
 	for _, o := range met {
 		n := access.Notice{Number: Reference(o.Record), Day: o.Data.Work.Appointment, About: "/bengkel/" + string(o.ID)}
 		makers := []domain.Role{staffing.Therapist, staffing.Instructor}
@@ -72,7 +76,7 @@ func (c Course) ClosedOn(days []domain.Day) domain.Day {
 // tellOfLessons tells the instructors, who see the class before. On its first day they have not, so
 // then the lead of each participant is told too.
 func (s *Service) tellOfLessons(tx domain.Tx, days []domain.Day) error {
-	courses, err := stored.Rows[Course](tx, table.Courses, domain.NodeOwner)
+	courses, err := CoursesTable.Rows(tx, domain.NodeOwner)
 	for _, course := range courses {
 		n := access.Notice{Number: course.Name, Day: course.ClosedOn(days), About: "/kursus/" + string(course.ID)}
 		if n.Day == "" {

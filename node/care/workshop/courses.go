@@ -27,6 +27,8 @@ type Course struct {
 	CourseDetails
 }
 
+var CoursesTable = stored.Table[Course]{Name: table.Courses}
+
 // The phases of a course.
 const (
 	Running = "berjalan"
@@ -68,7 +70,7 @@ func loadCourse(tx domain.Tx, id care.ID) (c Course, taken int, err error) {
 	if !domain.IsID(string(id)) {
 		return c, 0, errNoRecord
 	}
-	if found, err := tx.Get(table.Courses, domain.NodeOwner, string(id), &c); err != nil || !found {
+	if found, err := CoursesTable.Get(tx, domain.NodeOwner, id, &c); err != nil || !found {
 		return c, 0, cmp.Or(err, errNoRecord)
 	}
 	taken, err = takenPlaces(tx, id)
@@ -117,7 +119,7 @@ func putCourse(tx domain.Tx, v CourseView) error {
 	if len(f) > 0 {
 		return domain.JoinFieldErrors(f...)
 	}
-	return tx.Put(table.Courses, domain.NodeOwner, string(v.ID), v.Course)
+	return CoursesTable.Put(tx, domain.NodeOwner, v.ID, v.Course)
 }
 
 // A CourseList is a page of courses, the latest beginning first.
@@ -145,7 +147,7 @@ func (c Course) sortKey() paging.Key { return paging.By.TextDown(string(c.From) 
 
 func (s *Service) courses(tx domain.Tx, q Query) (CourseList, error) {
 	counts := map[string]int{}
-	all, err := stored.Rows[Course](tx, table.Courses, domain.NodeOwner)
+	all, err := CoursesTable.Rows(tx, domain.NodeOwner)
 	cut, bad := paging.Cut(slices.DeleteFunc(all, func(c Course) bool {
 		phase := c.phase(s.cfg.Today())
 		counts[phase]++

@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -25,7 +23,7 @@ func orderAt(o care.DeviceOrder) feature.Holding {
 
 // ordersOf has the last order of each device. The courier has noted those before it: see sendOrder.
 func (s *Service) ordersOf(tx domain.Tx, c domain.Case) (list []feature.Holding, _ error) {
-	all, err := stored.Rows[provision](tx, table.Provisions, c.ID)
+	all, err := care.ProvisionsTable.Rows(tx, c.ID)
 	for _, r := range all {
 		if h := orderAt(r.Data.Order); h.Ref != "" && r.Balai == s.cfg.Balai {
 			h.Since = r.Data.DayOf(care.Asked).In(s.cfg.Zone)

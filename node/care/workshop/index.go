@@ -3,11 +3,13 @@ package workshop
 import (
 	"cmp"
 	"maps"
+	"slices"
 	"sync"
-	"sync/atomic"
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
@@ -19,44 +21,69 @@ var keepDays = table.WorkOrders.Days()
 // deviceIndex knows which cases to read for the list, so that a page does not read all
 // that was ever made. It holds IDs only.
 type deviceIndex struct {
-	loaded atomic.Bool
+	follower rowcache.Follower
 
-	mu     sync.Mutex // guards those below
-	cases  map[care.ID]domain.CaseID
-	owners map[domain.CaseID]bool   // the values of cases
-	listed map[domain.CaseID]uint64 // may have something on the list; the number of its last change
+	mu      sync.Mutex // guards those below
+	cases   map[care.ID]domain.CaseID
+	listed  map[domain.CaseID]bool // has something on the list
+	changes uint64                 // counts what may have changed the description
 }
 
-// Wrote says that a row was written or removed.
-func (s *Service) Wrote(t table.Name, owner, id string) {
-	switch t {
-	case table.WorkshopPromises, table.WorkOrders, table.Courses, table.Enrolments:
-		s.changes.Add(1)
-	case table.Provisions, table.Cases, table.FormAnswers:
-		x, c := &s.index, domain.CaseID(owner)
-		x.mu.Lock()
-		defer x.mu.Unlock()
-		if t == table.Provisions {
-			x.cases[care.ID(id)], x.owners[c] = c, true
-		}
-		if x.owners[c] {
-			x.listed[c] = s.changes.Add(1)
+// descriptionKey is that of what Describe keeps.
+var descriptionKey = rowcache.Key{ID: "description"}
+
+// catchUp makes the index as new as tx. It may pass every case, so a use case that writes calls it in a view first.
+func (s *Service) catchUp(tx domain.Tx) error {
+	x := &s.index
+	tx = domain.UnguardedTx(tx)
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	stale, all := x.follower.Stale(tx, s.cfg.Now())
+	if all {
+		x.cases, x.listed = map[care.ID]domain.CaseID{}, map[domain.CaseID]bool{}
+		x.changes++
+		err := stored.AllIDs(tx, table.Provisions, func(owner, _ string) (bool, error) {
+			stale = append(stale, rowcache.Key{Owner: owner})
+			return true, nil
+		})
+		if err != nil {
+			x.follower.Reset()
+			return err
 		}
 	}
+	tracker := rowcache.Track(tx)
+	for _, key := range slices.Compact(stale) {
+		id := domain.CaseID(key.Owner)
+		if key != descriptionKey && x.follower.Derive(tracker, key, func() error { return s.indexCase(tracker, id) }) != nil {
+			x.listed[id] = true // whoever may read the case is told the error
+		}
+		if key == descriptionKey || x.listed[id] {
+			x.changes++
+		}
+	}
+	return nil
 }
 
-// loadIndex finds the provisions that were written before the node started. It passes every case,
-// so a use case that writes calls it in a view first.
-func (s *Service) loadIndex(tx domain.Tx) error {
-	if s.index.loaded.Load() {
-		return nil
+// indexCase needs the lock of the index.
+func (s *Service) indexCase(tx domain.Tx, id domain.CaseID) error {
+	delete(s.index.listed, id)
+	if has, err := stored.HasRows(tx, table.Provisions, string(id)); !has {
+		return err
 	}
-	err := domain.UnguardedTx(tx).All(table.Provisions, func(owner, id string, _ func(any) error) (bool, error) {
-		s.Wrote(table.Provisions, owner, id)
-		return true, nil
-	})
-	s.index.loaded.Store(err == nil)
+	_, all, err := provisionsOf(tx, id)
+	for _, r := range all {
+		s.index.cases[r.ID] = id
+		if s.isListed(r) {
+			s.index.listed[id] = true
+			rowcache.Expires(tx, s.cfg.Now().AddDate(0, 0, 1))
+		}
+	}
 	return err
+}
+
+func (s *Service) isListed(r provision) bool {
+	isOwnDevice := r.Data.Kind == care.ProvisionAid && r.Balai == s.cfg.Balai
+	return r.Data.IsAwaited() || isOwnDevice && r.Data.Since >= s.cfg.Today().Plus(-keepDays)
 }
 
 func (x *deviceIndex) caseOf(id care.ID) domain.CaseID {
@@ -65,19 +92,10 @@ func (x *deviceIndex) caseOf(id care.ID) domain.CaseID {
 	return x.cases[id]
 }
 
-func (x *deviceIndex) listedCases() map[domain.CaseID]uint64 {
+func (x *deviceIndex) listedCases() (ids []domain.CaseID, changes uint64) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	return maps.Clone(x.listed)
-}
-
-// unlist stops reading a case, unless it has changed since the reader's view began.
-func (x *deviceIndex) unlist(id domain.CaseID, seen uint64) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if x.listed[id] <= seen {
-		delete(x.listed, id)
-	}
+	return slices.Collect(maps.Keys(x.listed)), x.changes
 }
 
 // A job is one device: of a case here, or of an order from another balai.
@@ -87,14 +105,10 @@ type job struct {
 	order Order
 }
 
-// jobs returns the devices that are awaited or were done lately. seen is s.changes before
-// tx began.
-func (s *Service) jobs(tx domain.Tx, seen uint64, wanted caseFilter) (list []job, err error) {
-	if err := s.loadIndex(tx); err != nil {
-		return nil, err
-	}
-	oldest := s.cfg.Today().Plus(-keepDays)
-	for id := range s.index.listedCases() {
+// jobs returns the devices that are awaited or were done lately. The caller has called catchUp.
+func (s *Service) jobs(tx domain.Tx, wanted caseFilter) (list []job, err error) {
+	ids, _ := s.index.listedCases()
+	for _, id := range ids {
 		if ok, err := wanted(id); err != nil {
 			return nil, err
 		} else if !ok {
@@ -104,14 +118,10 @@ func (s *Service) jobs(tx domain.Tx, seen uint64, wanted caseFilter) (list []job
 		if err != nil {
 			return nil, err
 		}
-		before := len(list)
 		for _, r := range all {
-			if r.Data.IsAwaited() || r.Data.Kind == care.ProvisionAid && r.Balai == s.cfg.Balai && r.Data.Since >= oldest {
+			if s.isListed(r) {
 				list = append(list, s.jobOfCase(c, r))
 			}
-		}
-		if len(list) == before {
-			s.index.unlist(id, seen)
 		}
 	}
 	err = eachOrder(tx, func(o Order) { list = append(list, o.job()) })
@@ -124,15 +134,13 @@ func (s *Service) jobOfCase(c domain.Case, r provision) job {
 }
 
 // findJob answers for a case that is secret to the reader as for a device that does not exist.
+// The caller has called catchUp.
 func (s *Service) findJob(tx *domain.GuardedTx, id care.ID) (job, error) {
 	if !domain.IsID(string(id)) {
 		return job{}, errNoRecord
 	}
 	if o, found, err := loadOrder(tx, id); err != nil || found {
 		return o.job(), err
-	}
-	if err := s.loadIndex(tx); err != nil {
-		return job{}, err
 	}
 	owner := s.index.caseOf(id)
 	if owner == "" {

@@ -73,6 +73,9 @@ func (s *Service) device(tx domain.Tx, by domain.Actor, j job, promises Promises
 // Device returns one device. The error is Forbidden or NotFound.
 func (s *Service) Device(ctx context.Context, by domain.Actor, id care.ID) (d Device, err error) {
 	err = s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *domain.GuardedTx) error {
+		if err := s.catchUp(tx); err != nil {
+			return err
+		}
 		j, err := s.findJob(tx, id)
 		if err != nil {
 			return err
@@ -132,7 +135,7 @@ func (j job) sortKey() paging.Key {
 
 // List returns the devices of all cases that are not secret to by, and those ordered here.
 func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (DeviceList, error) {
-	list, seen := DeviceList{Counts: map[string]int{}}, s.changes.Load()
+	list := DeviceList{Counts: map[string]int{}}
 	q.Show = cmp.Or(q.Show, Awaited)
 	err := s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *domain.GuardedTx) error {
 		var f domain.Checker
@@ -142,7 +145,10 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (DeviceLis
 		if err := cmp.Or(err, domain.JoinFieldErrors(f...)); err != nil {
 			return err
 		}
-		jobs, err := s.jobs(tx, seen, openFor(tx, access.RunWorkshop))
+		if err := s.catchUp(tx); err != nil {
+			return err
+		}
+		jobs, err := s.jobs(tx, openFor(tx, access.RunWorkshop))
 		if err != nil {
 			return err
 		}

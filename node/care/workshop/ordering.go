@@ -51,6 +51,8 @@ type placedOrder struct {
 	MeasuresAt time.Time `json:"measuresAt,omitzero"` // Order.MeasuresAt of the measures in the case
 }
 
+var placedOrdersTable = stored.Table[placedOrder]{Name: table.PlacedOrders}
+
 // An OrderRequest says where a device is to be made.
 type OrderRequest struct {
 	To       domain.BalaiCode `json:"to" doc:"Our own code withdraws the order"`
@@ -59,7 +61,7 @@ type OrderRequest struct {
 
 // Order asks the workshop of another balai to make a device, and withdraws an order elsewhere.
 func (s *Service) Order(ctx context.Context, by domain.Actor, id care.ID, version uint64, in OrderRequest) (d Device, err error) {
-	if err := s.cfg.ViewImpersonal(s.loadIndex); err != nil {
+	if err := s.cfg.ViewImpersonal(s.catchUp); err != nil {
 		return d, err
 	}
 	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *domain.GuardedTx) error {
@@ -117,11 +119,11 @@ func (s *Service) placeOrder(tx domain.Tx, by domain.Actor, j job, to domain.Bal
 		return d, err
 	}
 	placed.Order, placed.Case, placed.Row = *order, j.Case, j.ID
-	return d, tx.Put(table.PlacedOrders, domain.NodeOwner, order.ID, placed)
+	return d, placedOrdersTable.Put(tx, domain.NodeOwner, order.ID, placed)
 }
 
 func loadPlaced(tx domain.Tx, id string) (placedOrder, error) {
-	return stored.Row[placedOrder](tx, table.PlacedOrders, domain.NodeOwner, id)
+	return placedOrdersTable.Row(tx, domain.NodeOwner, id)
 }
 
 func (s *Service) orderMessageOf(r provision, person domain.Person, placed placedOrder) orderMessage {
@@ -264,7 +266,7 @@ func (s *Service) receiveProgress(tx domain.Tx, from domain.BalaiCode, m progres
 	} else if !m.MeasuresAt.IsZero() {
 		placed.MeasuresAt = m.MeasuresAt
 	}
-	if err := tx.Put(table.PlacedOrders, domain.NodeOwner, m.Order, placed); err != nil {
+	if err := placedOrdersTable.Put(tx, domain.NodeOwner, m.Order, placed); err != nil {
 		return err
 	}
 	p, before := &r.Data, r.Data

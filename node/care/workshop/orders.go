@@ -36,6 +36,8 @@ type Order struct {
 	MeasuresAt time.Time `json:"measuresAt,omitzero"`
 }
 
+var workOrdersTable = stored.Table[Order]{Name: table.WorkOrders}
+
 // after returns the time of a change: now, and in any case later than the last one.
 func (s *Service) after(last time.Time) time.Time {
 	if now := s.cfg.Now().UTC(); now.After(last) {
@@ -57,7 +59,7 @@ func orderID(from domain.BalaiCode, theirs string) care.ID {
 }
 
 func loadOrder(tx domain.Tx, id care.ID) (o Order, found bool, err error) {
-	err = tx.Each(table.WorkOrders, string(id), "", func(_ string, decode func(any) error) (bool, error) {
+	err = workOrdersTable.Scan(tx, id, "", func(_ string, decode func(*Order) error) (bool, error) {
 		found = true
 		return false, decode(&o)
 	})
@@ -65,11 +67,11 @@ func loadOrder(tx domain.Tx, id care.ID) (o Order, found bool, err error) {
 }
 
 func putOrder(tx domain.Tx, o Order) error {
-	return tx.Put(table.WorkOrders, string(o.ID), string(o.Balai), o)
+	return workOrdersTable.Put(tx, o.ID, o.Balai, o)
 }
 
 func eachOrder(tx domain.Tx, f func(Order)) error {
-	return stored.All(tx, table.WorkOrders, func(_, _ string, o Order) error {
+	return workOrdersTable.All(tx, func(_, _ string, o Order) error {
 		f(o)
 		return nil
 	})
@@ -186,12 +188,14 @@ func (s *Service) newOrder(tx domain.Tx, from domain.BalaiCode, m orderMessage) 
 
 var errOrderRefused = domain.Conflict.Because("this balai does not take this message")
 
+var ordersOfBalaiRow = stored.Setting[[]care.ID]{ID: "work orders of "}
+
 // countOrder refuses a new order if its balai has maxOrders here. Their IDs stand in a row of
 // their own, because a walk through WorkOrders passes every case.
 func countOrder(tx domain.Tx, o Order) error {
-	row := "work orders of " + string(o.Balai)
+	row := ordersOfBalaiRow.Of(o.Balai)
 	var kept []care.ID
-	_, err := tx.Get(table.Settings, domain.NodeOwner, row, &kept)
+	_, err := row.Get(tx, &kept)
 	kept = slices.DeleteFunc(kept, func(id care.ID) bool {
 		last, readErr := tx.Last(table.WorkOrders, string(id))
 		err = errors.Join(err, readErr)
@@ -203,7 +207,7 @@ func countOrder(tx domain.Tx, o Order) error {
 	case len(kept) >= maxOrders:
 		return errOrderRefused
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, row, append(kept, o.ID))
+	return row.Put(tx, append(kept, o.ID))
 }
 
 // Run calls Tidy every five minutes until ctx ends.
@@ -220,7 +224,7 @@ func (s *Service) Run(ctx context.Context) {
 func (s *Service) Tidy(ctx context.Context) error {
 	var unwanted []placedOrder
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		placed, err := stored.Rows[placedOrder](tx, table.PlacedOrders, domain.NodeOwner)
+		placed, err := placedOrdersTable.Rows(tx, domain.NodeOwner)
 		for _, p := range placed {
 			_, stop := s.mayOrder(tx, p.Case, p.Order.Balai)
 			if _, err := orderedDevice(tx, p.Order.Balai, p.Order.ID); errors.Is(err, domain.NotFound) || disclosure.ObstacleIn(stop).IsStop() {
@@ -258,10 +262,10 @@ func (s *Service) tableHooks() []feature.TableHooks {
 // that has left: should the case come back, its order must not look open.
 func (s *Service) withdrawUnwanted(tx domain.Tx, p placedOrder) error {
 	var r provision
-	_, err := tx.Get(table.Provisions, string(p.Case), string(p.Row), &r)
+	_, err := care.ProvisionsTable.Get(tx, p.Case, p.Row, &r)
 	if err == nil && r.Data.Order.ID == p.Order.ID {
 		r.Data.Order.State = Withdrawn
-		err = tx.Put(table.Provisions, string(p.Case), string(p.Row), r)
+		err = care.ProvisionsTable.Put(tx, p.Case, p.Row, r)
 	}
 	if err != nil {
 		return err

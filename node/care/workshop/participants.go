@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/paging"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -52,7 +51,7 @@ func takenSeats(tx domain.Tx, course care.ID) ([]seat, error) {
 
 func seatsOf(tx domain.Tx, course care.ID, wanted caseFilter) (seats []seat, err error) {
 	prefix := string(course) + "/"
-	err = tx.Each(table.Enrolments, domain.NodeOwner, prefix, func(id string, decode func(any) error) (bool, error) {
+	err = care.EnrolmentsTable.Scan(tx, domain.NodeOwner, prefix, func(id string, decode func(*domain.CaseID) error) (bool, error) {
 		row, same := strings.CutPrefix(id, prefix)
 		var owner domain.CaseID
 		if err := decode(&owner); err != nil || !same {
@@ -152,7 +151,7 @@ func (s *Service) SetParticipant(
 		if err := s.cfg.Cases.SaveProvision(tx, by.User, &x.provision); err != nil {
 			return err
 		}
-		if err := tx.Put(table.Enrolments, domain.NodeOwner, string(course+"/"+x.ID), id); err != nil {
+		if err := care.EnrolmentsTable.Put(tx, domain.NodeOwner, course+"/"+x.ID, id); err != nil {
 			return err
 		}
 		if state == Attending || !enrolled {

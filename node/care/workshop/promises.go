@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
@@ -32,9 +33,11 @@ type Promises struct {
 	Version uint64    `json:"version,omitempty" readOnly:"true"`
 }
 
+var workshopPromisesTable = stored.Table[Promises]{Name: table.WorkshopPromises}
+
 // PromisesOf reads the promises of this balai.
 func PromisesOf(tx domain.Tx) (Promises, error) {
-	return stored.Row[Promises](tx, table.WorkshopPromises, domain.NodeOwner, promisesRow)
+	return workshopPromisesTable.Row(tx, domain.NodeOwner, promisesRow)
 }
 
 // DaysFor returns 0 for a device that the workshop does not make.
@@ -79,7 +82,7 @@ func (s *Service) SetPromises(ctx context.Context, by domain.Actor, version uint
 		if was.Version != version {
 			return domain.Stale(was, p)
 		}
-		return tx.Put(table.WorkshopPromises, domain.NodeOwner, promisesRow, p)
+		return workshopPromisesTable.Put(tx, domain.NodeOwner, promisesRow, p)
 	})
 }
 
@@ -93,37 +96,46 @@ func checkCount(f *domain.Checker, field string, n, most int) {
 type description struct {
 	directory.Registers
 	changes uint64
-	minute  time.Time // an erasure writes no row, and days pass
 }
 
 // Describe fills in the waiting lists and the courses for the directory.
 func (s *Service) Describe(r *directory.Registers) error {
-	d := &description{changes: s.changes.Load(), minute: s.cfg.Now().Truncate(time.Minute)}
-	if last := s.described.Load(); last != nil && last.changes == d.changes && last.minute.Equal(d.minute) {
-		r.Workshop, r.Courses = last.Workshop, last.Courses
-		return nil
-	}
-	err := s.cfg.Store.View(func(tx domain.Tx) (err error) {
-		if d.Workshop, err = s.queues(tx, d.changes); err == nil {
-			d.Courses, err = s.openCourses(tx)
+	return s.cfg.Store.View(func(tx domain.Tx) error {
+		if err := s.catchUp(tx); err != nil {
+			return err
 		}
-		return err
-	})
-	if err == nil {
-		s.described.Store(d)
+		_, changes := s.index.listedCases()
+		d := s.described.Load()
+		if d == nil || d.changes != changes {
+			d = &description{changes: changes}
+			tracker := rowcache.Track(tx)
+			if err := s.index.follower.Derive(tracker, descriptionKey, func() error { return s.describe(tracker, d) }); err != nil {
+				return err
+			}
+			s.described.Store(d)
+		}
 		r.Workshop, r.Courses = d.Workshop, d.Courses
+		return nil
+	})
+}
+
+func (s *Service) describe(tx domain.Tx, d *description) (err error) {
+	rowcache.Expires(tx, s.cfg.Now().Truncate(time.Minute).Add(time.Minute)) // days pass
+	if d.Workshop, err = s.queues(tx); err != nil {
+		return err
 	}
+	d.Courses, err = s.openCourses(tx)
 	return err
 }
 
 // queues leaves out secret cases: beside the list, a higher figure would betray them. The
 // time is the promise, unless the devices of late took longer or those that wait already have.
-func (s *Service) queues(tx domain.Tx, seen uint64) (list []directory.WorkshopQueue, err error) {
+func (s *Service) queues(tx domain.Tx) (list []directory.WorkshopQueue, err error) {
 	promises, err := PromisesOf(tx)
 	if err != nil || len(promises.Items) == 0 {
 		return nil, err
 	}
-	jobs, err := s.jobs(tx, seen, everyCase)
+	jobs, err := s.jobs(tx, everyCase)
 	waited, took := map[string][]int{}, map[string][]int{}
 	for _, j := range jobs {
 		p := j.Data

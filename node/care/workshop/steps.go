@@ -118,7 +118,7 @@ func (s *Service) isOver(day domain.Day, hour string) bool {
 // Change records what became of a device that by saw at version. If another balai ordered
 // it, that balai hears of it.
 func (s *Service) Change(ctx context.Context, by domain.Actor, id care.ID, version uint64, in DeviceChange) (d Device, err error) {
-	if err := s.cfg.ViewImpersonal(s.loadIndex); err != nil {
+	if err := s.cfg.ViewImpersonal(s.catchUp); err != nil {
 		return d, err
 	}
 	by.TakesBack = in == DeviceChange{Step: care.Cancelled, Day: in.Day, Note: in.Note}

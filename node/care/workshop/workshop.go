@@ -15,7 +15,6 @@ import (
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -29,13 +28,12 @@ type Config struct {
 }
 
 // A Service is the workshop and the courses of one balai. All methods may be called
-// concurrently. The store must tell it of each row that is written: see Wrote.
+// concurrently.
 type Service struct {
 	cfg        Config
 	post       *peerqueue.Post
 	authorizer access.Authorizer
 	index      deviceIndex
-	changes    atomic.Uint64
 	described  atomic.Pointer[description]
 }
 
@@ -46,8 +44,7 @@ func New(cfg Config) (*Service, error) {
 		return nil, err
 	}
 	s := &Service{cfg: cfg, authorizer: access.Authorizer{Clock: cfg.Clock}}
-	s.index.cases = map[care.ID]domain.CaseID{}
-	s.index.owners, s.index.listed = map[domain.CaseID]bool{}, map[domain.CaseID]uint64{}
+	s.index.follower.Owners = table.Provisions
 	s.post = cfg.Courier.Join("orders", openOrders{s})
 	peerqueue.Handle(s.post, kindCheck, peerqueue.Handler[orderCheck]{Receive: s.receiveCheck, Done: s.checkDone})
 	peerqueue.Handle(s.post, kindOrder, peerqueue.Handler[orderMessage]{Receive: s.receiveOrder, Done: s.orderDone})
@@ -97,7 +94,7 @@ func provisionsOf(tx domain.Tx, id domain.CaseID) (domain.Case, []provision, err
 	if err != nil {
 		return c, nil, err
 	}
-	all, err := stored.Rows[provision](tx, table.Provisions, id)
+	all, err := care.ProvisionsTable.Rows(tx, id)
 	return c, care.CurrentProvisions(all), err
 }
 

@@ -22,6 +22,7 @@ import (
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/directory"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 var (
@@ -114,11 +115,8 @@ func (w *world) newBalai(self domain.BalaiCode) *balai {
 		NewID:   w.newID,
 		Clock:   w.clock,
 	}))
-	b.Service, b.taskIndex = must(workshop.New(b.cfg)), tasklist.Over(b.cfg.Cases)
-	b.store.Wrote = func(t table.Name, owner, id string) {
-		b.Wrote(t, owner, id)
-		b.taskIndex.Wrote(t, owner, id)
-	}
+	b.Service, b.taskIndex = must(workshop.New(b.cfg)), tasktest.IndexOver(b.cfg.Cases)
+	b.store.KeepHistory()
 	for _, a := range []domain.Actor{worker, therapist, head} {
 		b.put(table.Users, "", string(a.User), map[string]any{"id": a.User, "roles": a.Roles, "password": "set"})
 	}

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -76,7 +77,7 @@ func (s *Service) casesByHandle(tx domain.Tx, q question) (map[string]domain.Cas
 		allPlaced = allPlaced && placed
 	}
 	if !allPlaced {
-		err := tx.All(table.Relations, func(owner, _ string, _ func(any) error) (bool, error) {
+		err := stored.AllIDs(tx, table.Relations, func(owner, _ string) (bool, error) {
 			candidates[domain.CaseID(owner)] = true
 			return true, nil
 		})

@@ -17,8 +17,6 @@ import (
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/feature"
 	"serasi/node/platform/loop"
@@ -49,9 +47,9 @@ type Service struct {
 	post *peerqueue.Post
 
 	// Only Run uses these.
-	links  []link
-	loaded rowcache.Moment
-	asked  map[domain.BalaiCode]attempt
+	links []link
+	basis rowcache.Basis // of links
+	asked map[domain.BalaiCode]attempt
 }
 
 // A link is a stored link that points to a carer.
@@ -117,7 +115,7 @@ func (s *Service) Run(ctx context.Context) {
 }
 
 func linksToCarers(tx domain.Tx) (list []link, _ error) {
-	err := stored.All(tx, table.FamilyLinks, func(owner, _ string, r caseload.LinkRow) error {
+	err := caseload.FamilyLinksTable.All(tx, func(owner, _ string, r caseload.LinkRow) error {
 		if r.Carer.Handle != "" {
 			list = append(list, link{r, owner})
 		}
@@ -128,16 +126,15 @@ func linksToCarers(tx domain.Tx) (list []link, _ error) {
 
 // reload reads the links only if one was written.
 func (s *Service) reload(tx domain.Tx) error {
-	written := false
-	if s.loaded.Written(tx, table.FamilyLinks, func(_, _ string) { written = true }) && !written {
-		s.loaded = rowcache.MomentOf(tx)
+	if s.basis.Holds(tx) {
 		return nil
 	}
-	links, err := linksToCarers(tx)
+	tracker := rowcache.Track(tx)
+	links, err := linksToCarers(tracker)
 	if err != nil {
 		return err
 	}
-	s.links, s.loaded = links, rowcache.MomentOf(tx)
+	s.links, s.basis = links, tracker.Basis()
 	return nil
 }
 
@@ -220,7 +217,7 @@ func (s *Service) ask(tx domain.Tx, at domain.BalaiCode, links []link) error {
 // It reports whether the link is still to be asked about.
 func prepare(tx domain.Tx, l link, at domain.BalaiCode) (bool, error) {
 	owner := domain.CaseID(l.owner)
-	row, err := stored.Row[caseload.LinkRow](tx, table.FamilyLinks, owner, l.Expects)
+	row, err := caseload.FamilyLinksTable.Row(tx, owner, l.Expects)
 	if err != nil || row.Carer.Handle == "" {
 		return false, err
 	}

@@ -14,7 +14,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/data/writehook"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/access"
@@ -171,7 +170,7 @@ func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.Cas
 			return err
 		}
 		d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
-		if err := put(f.tx, table.Documents, id, string(d.ID), d); err != nil {
+		if err := put(f.tx, domain.DocumentsTable, id, string(d.ID), d); err != nil {
 			return err
 		}
 		return f.Save(true)
@@ -328,12 +327,12 @@ func (cs *Cases) addConsent(ctx context.Context, by domain.Actor, id domain.Case
 // fileConsent stores a consent, and returns it as it counts. One that is entered after a later withdrawal is
 // stored as withdrawn, so that older nodes do not count it either.
 func fileConsent(f *caseTx, c domain.Consent) (domain.Consent, error) {
-	onFile, err := stored.Rows[domain.Consent](f.tx, table.Consents, f.c.ID)
+	onFile, err := domain.ConsentsTable.Rows(f.tx, f.c.ID)
 	if err != nil {
 		return c, err
 	}
 	c, f.newConsent = c.EndedBy(onFile), c.ID
-	if err := put(f.tx, table.Consents, f.c.ID, string(c.ID), c); err != nil {
+	if err := put(f.tx, domain.ConsentsTable, f.c.ID, string(c.ID), c); err != nil {
 		return c, err
 	}
 	if err := f.Save(true); err != nil {
@@ -366,7 +365,7 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by domain.Actor, id domain
 	by.TakesBack = true
 	err := cs.write(ctx, by, domain.WriteCase, ofConsents, id, func(f *caseTx) error {
 		closed = access.ClosedForReview(f.tx, f.c.Unopened())
-		found, err := f.tx.Get(table.Consents, string(id), string(consent), &c)
+		found, err := domain.ConsentsTable.Get(f.tx, id, consent, &c)
 		switch {
 		case err != nil:
 			return fmt.Errorf("read a consent of case %s: %w", id, err)

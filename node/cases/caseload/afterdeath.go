@@ -51,14 +51,14 @@ func (cs *Cases) answerDeath(tx domain.Tx, d feature.Death) error {
 
 // endTasks spares what was written down after the death, such as the burial.
 func (f *caseTx) endTasks(noted time.Time) error {
-	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
+	tasks, err := care.RecordsOf(f.tx, care.TasksTable, f.c.ID)
 	if err != nil {
 		return err
 	}
 	for _, r := range tasks {
 		if r.Data.Done.IsZero() && !r.Written.After(noted) && !followsDeath(r) {
 			r.Data.Done, r.Data.Result, r.Version = f.now, endedByDeath, r.Version+1
-			if err := saveRecord(f, table.Tasks, r); err != nil {
+			if err := saveRecord(f, care.TasksTable, r); err != nil {
 				return err
 			}
 		}
@@ -119,7 +119,7 @@ func (f *caseTx) undoDeath() error {
 
 // dropTasksAboutDeath also drops the request to confirm it, which has been answered.
 func (f *caseTx) dropTasksAboutDeath() error {
-	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
+	tasks, err := care.RecordsOf(f.tx, care.TasksTable, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -137,21 +137,21 @@ func (f *caseTx) dropTasksAboutDeath() error {
 }
 
 func (f *caseTx) strikeDeathFromRecords() error {
-	stays, err1 := records[care.Stay](f.tx, table.Stays, f.c.ID)
-	visits, err2 := records[care.Visit](f.tx, table.Visits, f.c.ID)
+	stays, err1 := care.RecordsOf(f.tx, care.StaysTable, f.c.ID)
+	visits, err2 := care.RecordsOf(f.tx, care.VisitsTable, f.c.ID)
 	err := cmp.Or(err1, err2)
 	if err != nil {
 		return err
 	}
 	for _, r := range slices.DeleteFunc(stays, func(r care.Record[care.Stay]) bool { return r.Data.Left != care.LeftByDeath }) {
 		r.Data.Left, r.Version = "lainnya", r.Version+1
-		if err := saveRecord(f, table.Stays, r); err != nil {
+		if err := saveRecord(f, care.StaysTable, r); err != nil {
 			return err
 		}
 	}
 	for _, r := range slices.DeleteFunc(visits, func(r care.Record[care.Visit]) bool { return r.Data.Died == "" }) {
 		r.Data.Died, r.Version = "", r.Version+1
-		if err := saveRecord(f, table.Visits, r); err != nil {
+		if err := saveRecord(f, care.VisitsTable, r); err != nil {
 			return err
 		}
 	}

@@ -38,7 +38,7 @@ func isReportSigned(tx domain.Tx, day domain.Day) (bool, error) {
 		{table.ReportRevisions, year + "/001"},
 	} {
 		signed := false
-		err := tx.Each(row.table, domain.NodeOwner, row.id, func(id string, _ func(any) error) (bool, error) {
+		err := stored.EachID(tx, row.table, domain.NodeOwner, row.id, func(id string) (bool, error) {
 			signed = id == row.id // the row is large, so it is not decoded
 			return false, nil
 		})
@@ -70,7 +70,7 @@ func (l aidLog) requireReason(why string, days ...domain.Day) error {
 
 // changesOf returns the changes of one service, oldest first.
 func (l aidLog) changesOf(service care.ID) ([]care.AidChange, error) {
-	all, err := stored.Rows[care.AidChange](l.f.tx, table.AidChanges, l.f.c.ID)
+	all, err := care.AidChangesTable.Rows(l.f.tx, l.f.c.ID)
 	return slices.DeleteFunc(all, func(c care.AidChange) bool { return c.Service != service }), err
 }
 
@@ -95,12 +95,12 @@ func (l aidLog) add(change care.AidChange) error {
 	if change.By == "" {
 		change.By = l.f.by
 	}
-	return put(l.f.tx, table.AidChanges, l.f.c.ID, change.ID, change)
+	return put(l.f.tx, care.AidChangesTable, l.f.c.ID, change.ID, change)
 }
 
 // beforeSaving is called with a service that is about to be written.
 func (l aidLog) beforeSaving(next serviceRecord) error {
-	was, err := stored.Row[serviceRecord](l.f.tx, table.Services, l.f.c.ID, next.ID)
+	was, err := care.ServicesTable.Row(l.f.tx, l.f.c.ID, next.ID)
 	if err != nil || !l.counts(was) && !l.counts(next) {
 		return err
 	}
@@ -162,7 +162,7 @@ func (l aidLog) checkRetraction(e FileEntry, why string) error {
 	if e.Kind != table.Services {
 		return nil
 	}
-	r, err := stored.Row[serviceRecord](l.f.tx, table.Services, l.f.c.ID, e.ID)
+	r, err := care.ServicesTable.Row(l.f.tx, l.f.c.ID, e.ID)
 	if err != nil || !l.counts(r) {
 		return err
 	}
@@ -193,7 +193,7 @@ func (l aidLog) retractService(r *removal, row *RetractionRow, service serviceRe
 		return err // it came again from a balai that did not know of the retraction
 	}
 	for _, c := range earlier {
-		if err := r.replace(table.AidChanges, c.ID, c, c.WithoutText()); err != nil {
+		if err := r.replace(care.AidChangesTable, c.ID, c, c.WithoutText()); err != nil {
 			return err
 		}
 	}
@@ -256,7 +256,7 @@ func (l aidLog) followRegistration() error {
 	if isMistake {
 		kind = care.AidVoided
 	}
-	services, err := records[care.Service](l.f.tx, table.Services, l.f.c.ID)
+	services, err := care.RecordsOf(l.f.tx, care.ServicesTable, l.f.c.ID)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -47,7 +46,7 @@ func (cs *Cases) newNoteID(by domain.Actor, entry domain.NoteID) domain.NoteID {
 
 // askToCheck gives the lead a task for today. It does not quote the words, which may be confidential.
 func (f *caseTx) askToCheck() error {
-	return saveRecord(f, table.Tasks, newRecord(f, care.Task{What: danger.ToCheck, Due: f.day(f.now)}))
+	return saveRecord(f, care.TasksTable, newRecord(f, care.Task{What: danger.ToCheck, Due: f.day(f.now)}))
 }
 
 // checkIntake is for a new case. An emergency is somebody's task already.

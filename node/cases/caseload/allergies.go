@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
 	"serasi/node/domain/copyrules"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
 )
@@ -57,7 +56,7 @@ func replaces(list, earlier allergyRecord, all []allergyRecord) bool {
 func (p personFile) allergies() (a PersonAllergies, _ error) {
 	var all []allergyRecord
 	for _, c := range p.Known() {
-		lists, err := records[care.Allergies](p.Rows, table.Allergies, c.ID)
+		lists, err := care.RecordsOf(p.Rows, care.AllergiesTable, c.ID)
 		if err != nil {
 			return a, err
 		}

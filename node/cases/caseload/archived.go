@@ -26,13 +26,13 @@ func CheckArchived(tx domain.Tx, b Bundle) error {
 		return domain.JoinFieldErrors(domain.FieldError{Field: "file", Words: words})
 	}
 	imported := b.Case.ID // or the case that an earlier import made of it
-	if _, err := tx.Get(table.ImportedArchives, domain.NodeOwner, string(b.Case.ID), &imported); err != nil {
+	if _, err := importedArchivesTable.Get(tx, domain.NodeOwner, b.Case.ID, &imported); err != nil {
 		return err
 	}
 	erased := func(e privacy.Erasure) bool {
 		return !e.Confirmed.IsZero() && (slices.Contains(e.Cases, b.Case.ID) || slices.Contains(e.Cases, imported))
 	}
-	erasures, err := stored.Rows[privacy.Erasure](tx, table.Erasures, domain.NodeOwner)
+	erasures, err := privacy.ErasuresTable.Rows(tx, domain.NodeOwner)
 	switch {
 	case err != nil:
 		return err
@@ -88,7 +88,7 @@ func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in dom
 	if err := f.mergeArchived(b); err != nil {
 		return *c, VersionStamp{}, err
 	}
-	if err := tx.Put(table.ImportedArchives, domain.NodeOwner, string(b.Case.ID), c.ID); err != nil {
+	if err := importedArchivesTable.Put(tx, domain.NodeOwner, b.Case.ID, c.ID); err != nil {
 		return *c, VersionStamp{}, err
 	}
 	history := Legacy{Stage: c.Stage, Ended: c.Ended, Reason: c.Reason}
@@ -107,13 +107,15 @@ func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in dom
 	return *c, VersionStamp{Case: c.Revision, Person: f.own.Version}, cs.record(tx, by, domain.Import, ofImport, *c)
 }
 
+var importedArchivesTable = stored.Table[domain.CaseID]{Name: table.ImportedArchives}
+
 func (f *caseTx) mergeArchived(b Bundle) error {
 	m := &merger{caseTx: f, from: casewrite.ArchiveOrigin, blobs: map[domain.DocumentID]string{}}
 	for _, d := range b.Documents {
 		m.blobs[d.ID] = d.Blob
 	}
 	for _, form := range b.Filled.Forms { // also our own: this node may have been set up anew
-		if err := m.addIfMissing(table.FormsThere, string(form.Ref()), form); err != nil {
+		if err := m.addIfMissing(forms.FormsThereTable, string(form.Ref()), form); err != nil {
 			return err
 		}
 	}

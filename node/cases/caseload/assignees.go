@@ -6,7 +6,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -72,8 +71,10 @@ func (cs *Cases) passToLead(tx domain.Tx, c domain.Case, dues []care.Due) error 
 			continue
 		}
 		var u domain.User // stays empty for the account of another balai
-		if _, err := tx.Get(table.Users, domain.NodeOwner, string(d.For), &u); err != nil {
-			return err
+		if d.For != "" {  // the task index would take an empty id for a read of all accounts
+			if _, err := domain.UsersTable.Get(tx, domain.NodeOwner, d.For, &u); err != nil {
+				return err
+			}
 		}
 		has, err := cs.taskAccessOf(tx, u, c)
 		if err != nil {
@@ -92,7 +93,7 @@ func (cs *Cases) passToLead(tx domain.Tx, c domain.Case, dues []care.Due) error 
 // Assignees returns the colleagues who may be given a task in each of some cases. A case that by may not read is left out.
 func (cs *Cases) Assignees(ctx context.Context, by domain.Actor, cases ...domain.CaseID) (ids []domain.UserID, err error) {
 	err = cs.cfg.Read(ctx, by, domain.Find, ofTasks, func(r *domain.GuardedTx) error {
-		users, err := stored.Rows[domain.User](r, table.Users, domain.NodeOwner)
+		users, err := domain.UsersTable.Rows(r, domain.NodeOwner)
 		if err != nil {
 			return err
 		}

@@ -16,7 +16,6 @@ import (
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/data/writehook"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/staffing"
@@ -204,7 +203,7 @@ func (a Assistance) identify(tx domain.Tx, by domain.Actor, c domain.Case) (Assi
 func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Brief, err error) {
 	who, p, err1 := a.identify(tx, by, c)
 	member, _, err2 := a.authorizer().MemberOf(tx, by, c.ID)
-	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
+	stays, err3 := care.RecordsOf(tx, care.StaysTable, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
 	away, err5 := journey.Away(tx, c, care.LatestStay(stays, a.cs.cfg.Balai).Data, a.cs.cfg.Zone)
 	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
@@ -330,7 +329,7 @@ func (f *caseTx) addOwnNote(by domain.Actor, in OwnNote) (n domain.Note, err err
 	as = cmp.Or(as, by.Roles[0])
 	var corrected domain.Note // a correction keeps its day
 	if domain.IsID(string(in.Corrects)) {
-		if _, err := f.tx.Get(table.Notes, string(f.c.ID), string(in.Corrects), &corrected); err != nil {
+		if _, err := domain.NotesTable.Get(f.tx, f.c.ID, in.Corrects, &corrected); err != nil {
 			return n, err
 		}
 	}

@@ -26,6 +26,7 @@ import (
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
+	"serasi/node/tests/tasktest"
 )
 
 // careTeam is one case with every profession in its team, behind the real permission table.
@@ -56,8 +57,8 @@ func newCareTeam(t testing.TB) *careTeam {
 	w := &careTeam{desk: newDesk(t, "SRK", wib), staff: map[domain.Role]domain.Actor{}}
 	w.conf.Authorizer, w.conf.Trail = access.Authorizer{Clock: w.now}, access.AuditTrail{Clock: w.now}
 	w.Cases = surely(caseload.New(w.conf))
-	w.taskIndex = tasklist.Over(w.Cases)
-	w.store.Wrote = w.taskIndex.Wrote
+	w.taskIndex = tasktest.IndexOver(w.Cases)
+	w.store.KeepHistory()
 	w.accounts = surely(access.New(access.Config{Store: w.store, Clock: w.now, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	for i, role := range append([]domain.Role{domain.Worker, domain.AdminIT}, assistants...) {
 		in := access.NewUser{Login: fmt.Sprint("user", i), Name: "Uji", Roles: []domain.Role{role}, Password: "kuda laut makan pisang"}

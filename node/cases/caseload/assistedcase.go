@@ -74,7 +74,7 @@ func (c *AssistedCase) SaveStay(stay *care.Record[care.Stay], incident *Incident
 		watched = append(watched, allRowsOf(table.Notes)...)
 	}
 	err := versions{c.f}.keep(kind, watched, func() error {
-		if err := saveVersion(c.f, table.Stays, stay, stay.Version, stay.Data); err != nil || incident == nil {
+		if err := saveVersion(c.f, care.StaysTable, stay, stay.Version, stay.Data); err != nil || incident == nil {
 			return err
 		}
 		_, err := c.f.reportIncident(c.by, *incident)
@@ -158,7 +158,7 @@ func (c *AssistedCase) AddSession(s care.Service) error {
 	if stay != nil {
 		s.Base = "residensial"
 	}
-	return saveRecord(c.f, table.Services, newRecord(c.f, s))
+	return saveRecord(c.f, care.ServicesTable, newRecord(c.f, s))
 }
 
 // TakeBackSession is Assistance.TakeBackSession.

@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/cases/caseload/lostdocs"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
@@ -26,13 +25,13 @@ func missingContent(d domain.Document) error {
 
 // IsRetracted reports whether a row of a case is marked as entered in error.
 func IsRetracted(tx domain.Tx, id domain.CaseID, t table.Name, row string) (bool, error) {
-	list, err := stored.Rows[revocation.Retraction](tx, table.Retractions, id)
+	list, err := revocation.RetractionsTable.Rows(tx, id)
 	return slices.ContainsFunc(list, func(r revocation.Retraction) bool { return r.InForce() && r.Names(revocation.RefOf(t, row)) }), err
 }
 
 // document merges one row. Its content is in m.blobs, or follows from d.Sender.
 func (m *merger) document(d domain.Document) error {
-	have, err := stored.Row[domain.Document](m.tx, table.Documents, m.c.ID, d.ID)
+	have, err := domain.DocumentsTable.Row(m.tx, m.c.ID, d.ID)
 	if err != nil {
 		return err
 	}
@@ -47,7 +46,7 @@ func (m *merger) document(d domain.Document) error {
 		return domain.Invalid.Because("the packet lacks the content of one of its documents")
 	}
 	d.Case, d.Balai, d.Blob, d.Lost, d.Awaited = m.c.ID, m.origin(d.Balai), blob, time.Time{}, !enclosed
-	return m.addIfMissing(table.Documents, string(d.ID), d)
+	return m.addIfMissing(domain.DocumentsTable, string(d.ID), d)
 }
 
 // completeDocument takes the content that have lacks from the sender of the same document.
@@ -70,7 +69,7 @@ func (m *merger) completeDocument(have, sent domain.Document) error {
 		have.Lost = time.Time{}
 	}
 	have.Awaited, have.Sender, have.SentWith = true, sent.Sender, sent.SentWith
-	return put(m.tx, table.Documents, m.c.ID, string(have.ID), have)
+	return put(m.tx, domain.DocumentsTable, m.c.ID, string(have.ID), have)
 }
 
 // WithoutAwaitedDocuments replaces each awaited document by a line of the history, for a copy that must enclose

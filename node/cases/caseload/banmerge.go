@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
@@ -47,7 +46,7 @@ func (f *caseTx) standingBans(ref revocation.RowRef) ([]care.Ban, error) {
 	if ref.Table != table.Circle {
 		return nil, nil
 	}
-	row, err := stored.Row[contactRecord](f.tx, ref.Table, f.c.ID, ref.Key)
+	row, err := care.CircleTable.Row(f.tx, f.c.ID, ref.Key)
 	if !isBarred(row) {
 		return nil, err
 	}

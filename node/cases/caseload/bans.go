@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/platform/feature"
 )
@@ -22,7 +21,7 @@ type ContactBan struct {
 
 // bansOf returns those whom one case bars, in its list of people or in its intake form.
 func (p personFile) bansOf(c domain.Case) (bans []ContactBan, _ error) {
-	rows, err1 := records[care.RelatedPerson](p.Rows, table.Circle, c.ID)
+	rows, err1 := care.RecordsOf(p.Rows, care.CircleTable, c.ID)
 	intake, err2 := intakePeopleOf(p.Rows, c, domain.Indonesian, forms.WithoutGrants)
 	people := intake.with(c, rows)
 	if err := cmp.Or(err1, err2); err != nil {

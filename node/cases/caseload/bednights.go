@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -16,17 +17,19 @@ type bedNights struct {
 	Until domain.Day `json:"until,omitempty"` // the morning on which it was left; "": not yet
 }
 
+var bedNightsTable = stored.Table[bedNights]{Name: table.BedNights}
+
 func (a bedNights) overlaps(b bedNights) bool {
 	return (b.Until == "" || a.From < b.Until) && (a.Until == "" || b.From < a.Until)
 }
 
 // noteNights follows every stay that is written. A stay at another balai has no bed here.
 func noteNights(tx domain.Tx, r care.Record[care.Stay]) error {
-	if here, err := tx.Get(table.Houses, domain.NodeOwner, string(r.Data.House), new(care.Dormitory)); err != nil || !here {
+	if here, err := care.HousesTable.Get(tx, domain.NodeOwner, r.Data.House, new(care.Dormitory)); err != nil || !here {
 		return err
 	}
 	for _, bed := range r.Data.Beds() {
-		if err := tx.Put(table.BedNights, domain.NodeOwner, string(bed)+"/"+string(r.ID), bedNights{r.Data.From, r.Data.Until}); err != nil {
+		if err := bedNightsTable.Put(tx, domain.NodeOwner, string(bed)+"/"+string(r.ID), bedNights{r.Data.From, r.Data.Until}); err != nil {
 			return err
 		}
 	}
@@ -36,10 +39,10 @@ func noteNights(tx domain.Tx, r care.Record[care.Stay]) error {
 // nightsOfOthers returns when a bed was used, apart from one stay.
 func nightsOfOthers(tx domain.Tx, bed, stay care.ID) (list []bedNights, err error) {
 	var now BedUse
-	if _, err := tx.Get(table.Beds, domain.NodeOwner, string(bed), &now); err != nil {
+	if _, err := BedsTable.Get(tx, domain.NodeOwner, bed, &now); err != nil {
 		return nil, err
 	}
-	err = tx.Each(table.BedNights, domain.NodeOwner, string(bed), func(id string, decode func(any) error) (bool, error) {
+	err = bedNightsTable.Scan(tx, domain.NodeOwner, string(bed), func(id string, decode func(*bedNights) error) (bool, error) {
 		other, ofBed := strings.CutPrefix(id, string(bed)+"/")
 		var n bedNights
 		if !ofBed {
@@ -89,34 +92,23 @@ func checkNights(tx domain.Tx, r care.Record[care.Stay], field string) error {
 	return nil
 }
 
-// noteEarlierNights reads the stays once, at the first start after an upgrade.
-func (cs *Cases) noteEarlierNights(ctx context.Context) error {
-	const doneRow = "bed nights" // in Settings
-	var done bool
-	err := cs.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
-		_, err = tx.Get(table.Settings, domain.NodeOwner, doneRow, &done)
-		return err
+// NoteEarlierNights notes the nights of the stays that an earlier release stored.
+func NoteEarlierNights(ctx context.Context, tx domain.Tx) error {
+	var stays []care.Record[care.Stay]
+	err := care.StaysTable.ScanAll(tx, func(_, _ string, decode func(*care.Record[care.Stay]) error) (bool, error) {
+		var r care.Record[care.Stay]
+		if decode(&r) == nil { // doctor tells of damage
+			stays = append(stays, r)
+		}
+		return true, ctx.Err()
 	})
-	if done || err != nil {
+	if err != nil {
 		return err
 	}
-	return cs.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		var stays []care.Record[care.Stay]
-		err := tx.All(table.Stays, func(_, _ string, decode func(any) error) (bool, error) {
-			var r care.Record[care.Stay]
-			if decode(&r) == nil { // doctor tells of damage
-				stays = append(stays, r)
-			}
-			return true, ctx.Err()
-		})
-		if err != nil {
+	for _, r := range stays {
+		if err := noteNights(tx, r); err != nil {
 			return err
 		}
-		for _, r := range stays {
-			if err := noteNights(tx, r); err != nil {
-				return err
-			}
-		}
-		return tx.Put(table.Settings, domain.NodeOwner, doneRow, true)
-	})
+	}
+	return nil
 }

@@ -5,11 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/feature"
 )
 
 func (d *desk) passDays(n int) {
@@ -33,7 +32,7 @@ func TestABedIsCheckedOverAllItsDays(t *testing.T) {
 			ok(t, d.store.Update(ctx, func(tx domain.Tx) error {
 				return tx.Delete(table.BedNights, domain.NodeOwner, string(bed)+"/"+string(stay.ID))
 			}))
-			ok(t, feature.TableHooksOf(d.Cases).Mend(ctx))
+			ok(t, d.store.Update(ctx, func(tx domain.Tx) error { return caseload.NoteEarlierNights(ctx, tx) }))
 		}
 		_, err = k.Admit(ctx, worker, wartini.ID, care.Admission{Bed: bed, From: "2026-03-05"})
 		if faults := domain.FieldErrors(err); len(faults) != 1 || !strings.Contains(faults[0].Words, "2026-03-20") {
@@ -59,7 +58,7 @@ func TestACorrectedEndingPutsNobodyIntoAnothersBed(t *testing.T) {
 	ok(t, err)
 	var closing string
 	ok(t, d.store.View(func(tx domain.Tx) error {
-		steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, first.ID)
+		steps, err := domain.StepsTable.Rows(tx, first.ID)
 		step, _ := domain.First(steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasClosed })
 		closing = step.ID
 		return err

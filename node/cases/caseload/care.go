@@ -43,17 +43,17 @@ type Care struct {
 
 // Care returns the use cases of care on the cases of cs.
 func (cs *Cases) Care() *Care {
-	conferences := newSheet(cs, table.Conferences, ofConference, dated("day", func(x *care.Conference) domain.Day { return x.Day }))
+	conferences := newSheet(cs, care.ConferencesTable, ofConference, dated("day", func(x *care.Conference) domain.Day { return x.Day }))
 	conferences.act = domain.WriteCase
-	provisions := newSheet(cs, table.Provisions, ofProvision, validateProvision)
+	provisions := newSheet(cs, care.ProvisionsTable, ofProvision, validateProvision)
 	provisions.preserve = func(was care.Provision, x *care.Provision) { *x = x.Keeping(was) }
 	provisions.current = care.CurrentProvisions
-	civil := newSheet(cs, table.CivilPapers, ofCivil, dated("since", func(x *care.CivilPaper) domain.Day { return x.Since }))
+	civil := newSheet(cs, care.CivilPapersTable, ofCivil, dated("since", func(x *care.CivilPaper) domain.Day { return x.Since }))
 	civil.current = care.CurrentPapers
-	programmes := newSheet(cs, table.Programmes, ofProgramme, validateProgramme)
+	programmes := newSheet(cs, care.ProgrammesTable, ofProgramme, validateProgramme)
 	programmes.current = care.CurrentProgrammes
-	visits := newSheet(cs, table.Visits, ofVisit, dated("day", func(x *care.Visit) domain.Day { return x.Day }))
-	services := newSheet(cs, table.Services, ofService, validateService)
+	visits := newSheet(cs, care.VisitsTable, ofVisit, dated("day", func(x *care.Visit) domain.Day { return x.Day }))
+	services := newSheet(cs, care.ServicesTable, ofService, validateService)
 	services.preserve = func(was care.Service, x *care.Service) { x.Course = was.Course }
 	services.afterHandover = checkLateService
 	return &Care{cs, care.Sheets{
@@ -91,7 +91,7 @@ func checkResponsible(c domain.Case) error {
 // recordSheet keeps one kind of record: see care.Sheet.
 type recordSheet[T care.Checked] struct {
 	cs       *Cases
-	table    table.Name
+	table    stored.Table[care.Record[T]]
 	what     string
 	act      domain.Action
 	open     func(domain.Case) error
@@ -107,7 +107,7 @@ type recordSheet[T care.Checked] struct {
 
 // newSheet is for records that whoever adds to a case writes, also late in a closed case.
 func newSheet[T care.Checked](
-	cs *Cases, t table.Name, what string, validate func(*caseTx, *T) ([]domain.FieldError, error),
+	cs *Cases, t stored.Table[care.Record[T]], what string, validate func(*caseTx, *T) ([]domain.FieldError, error),
 ) *recordSheet[T] {
 	return &recordSheet[T]{cs: cs, table: t, what: what, act: domain.AddToCase, open: cs.takesRecords, validate: validate}
 }
@@ -166,9 +166,9 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by domain.Actor, id domain.Ca
 		if err := s.open(f.c); err != nil {
 			return err
 		}
-		found, err := f.tx.Get(s.table, string(id), string(row), &r)
+		found, err := s.table.Get(f.tx, id, row, &r)
 		if err != nil {
-			return fmt.Errorf("read %s of case %s: %w", s.table, id, err)
+			return fmt.Errorf("read %s of case %s: %w", s.table.Name, id, err)
 		}
 		if !found {
 			return domain.NotFound.Because("there is no such record")
@@ -192,8 +192,8 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by domain.Actor, id domain.Ca
 
 // List returns the records of a case, newest first.
 func (s *recordSheet[T]) List(ctx context.Context, by domain.Actor, id domain.CaseID) ([]care.Record[T], error) {
-	return read(ctx, s.cs, by, string(s.table), id, func(r *domain.GuardedTx, _ domain.Case) ([]care.Record[T], error) {
-		list, err := records[T](r, s.table, id)
+	return read(ctx, s.cs, by, string(s.table.Name), id, func(r *domain.GuardedTx, _ domain.Case) ([]care.Record[T], error) {
+		list, err := care.RecordsOf(r, s.table, id)
 		slices.Reverse(list)
 		return list, err
 	})
@@ -223,7 +223,7 @@ func (f *caseTx) OutgoingTransfer() domain.HandoffID {
 }
 
 // saveRecord writes a record and raises the revision of its case.
-func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
+func saveRecord[T any](f *caseTx, t stored.Table[care.Record[T]], r care.Record[T]) error {
 	if service, is := any(r).(serviceRecord); is {
 		if err := (aidLog{f}).beforeSaving(service); err != nil {
 			return err
@@ -239,13 +239,13 @@ func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
 }
 
 // updateRecord writes other words over r, which the caller saw at version. Whoever rewords a record answers for it.
-func updateRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
-	return f.keepRecord(ChangeEdit, t, r.ID, func() error { return overwriteRecord(f, t, r, version, data) })
+func updateRecord[T any](f *caseTx, t stored.Table[care.Record[T]], r *care.Record[T], version uint64, data T) error {
+	return f.keepRecord(ChangeEdit, t.Name, r.ID, func() error { return overwriteRecord(f, t, r, version, data) })
 }
 
 // changeRecord is updateRecord for a new state of r, such as an absence or an approval. The author stays.
-func changeRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T], version uint64, data T) error {
-	return f.keepRecord(kind, t, r.ID, func() error { return saveVersion(f, t, r, version, data) })
+func changeRecord[T any](f *caseTx, kind ChangeKind, t stored.Table[care.Record[T]], r *care.Record[T], version uint64, data T) error {
+	return f.keepRecord(kind, t.Name, r.ID, func() error { return saveVersion(f, t, r, version, data) })
 }
 
 // keepRecord keeps the version that staff replace. What the node changes by itself is part of a closure or a death.
@@ -257,13 +257,13 @@ func (f *caseTx) keepRecord(kind ChangeKind, t table.Name, id care.ID, change fu
 }
 
 // overwriteRecord is updateRecord that keeps no version, for an import and for a record that follows a workshop's order.
-func overwriteRecord[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
+func overwriteRecord[T any](f *caseTx, t stored.Table[care.Record[T]], r *care.Record[T], version uint64, data T) error {
 	r.By = f.by
 	return saveVersion(f, t, r, version, data)
 }
 
-func saveVersion[T any](f *caseTx, t table.Name, r *care.Record[T], version uint64, data T) error {
-	if care.KindOf(t).FollowsCustody && r.Balai != f.cfg.Balai {
+func saveVersion[T any](f *caseTx, t stored.Table[care.Record[T]], r *care.Record[T], version uint64, data T) error {
+	if care.KindOf(t.Name).FollowsCustody && r.Balai != f.cfg.Balai {
 		r.Balai, r.By = f.cfg.Balai, f.by
 	}
 	if r.Balai != f.cfg.Balai {
@@ -277,19 +277,16 @@ func saveVersion[T any](f *caseTx, t table.Name, r *care.Record[T], version uint
 	return saveRecord(f, t, *r)
 }
 
-// records reads the records of a case in one table, oldest first.
-func records[T any](tx domain.Tx, t table.Name, id domain.CaseID) ([]care.Record[T], error) {
-	return care.RecordsOf[T](tx, t, id)
-}
-
 // SaveRecord writes a record for another feature, which has opened the case and checked the data. r is
 // new if it has no ID, and else as it was read. The file counts as changed, and a record that is
 // written during a transfer follows it.
-func SaveRecord[T any](cs *Cases, tx domain.Tx, by domain.UserID, t table.Name, r care.Record[T]) (care.Record[T], error) {
-	if !t.Table().Records() {
-		return r, fmt.Errorf("table %q is not declared to travel, so its records would stay behind", t)
-	} else if r.ID != "" && care.KindOf(t).Complete {
-		return r, fmt.Errorf("the records of table %q are declared Complete, so the next balai could not change this one", t)
+func SaveRecord[T any](
+	cs *Cases, tx domain.Tx, by domain.UserID, t stored.Table[care.Record[T]], r care.Record[T],
+) (care.Record[T], error) {
+	if !t.Name.Table().Records() {
+		return r, fmt.Errorf("table %q is not declared to travel, so its records would stay behind", t.Name)
+	} else if r.ID != "" && care.KindOf(t.Name).Complete {
+		return r, fmt.Errorf("the records of table %q are declared Complete, so the next balai could not change this one", t.Name)
 	}
 	f, err := cs.loadCase(tx, r.Case, by)
 	if err != nil {
@@ -312,7 +309,7 @@ func validateService(f *caseTx, x *care.Service) ([]domain.FieldError, error) {
 	if x.Goal == "" {
 		return list, nil
 	}
-	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.PlansTable, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -338,7 +335,7 @@ func validateProvision(f *caseTx, x *care.Provision) ([]domain.FieldError, error
 
 // inPlan returns a fault if no approved version of the plan has this goal.
 func (f *caseTx) inPlan(field string, goal care.ID) ([]domain.FieldError, error) {
-	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.PlansTable, f.c.ID)
 	for _, r := range all {
 		if _, ok := r.Data.Goal(goal); ok && !r.Data.Approved.IsZero() {
 			return nil, err

@@ -86,7 +86,7 @@ func (f *caseTx) followAbsence(stay *stayRecord) error {
 		return nil
 	}
 	return versions{f}.keep(changeJoining, allRowsOf(table.Stays, table.Tasks), func() error {
-		if err := saveVersion(f, table.Stays, stay, stay.Version, stay.Data.WithAbsence(*away)); err != nil {
+		if err := saveVersion(f, care.StaysTable, stay, stay.Version, stay.Data.WithAbsence(*away)); err != nil {
 			return err
 		}
 		return casewrite.Of(f).Ask(absenceMatter(*away), askIfBack)
@@ -101,7 +101,7 @@ func (f *caseTx) knownAbsence() (*care.Absence, error) {
 	}
 	var stays []stayRecord
 	for _, c := range known {
-		own, err := records[care.Stay](f.tx, table.Stays, c.ID)
+		own, err := care.RecordsOf(f.tx, care.StaysTable, c.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -143,7 +143,7 @@ func (f *caseTx) shareReturn(returned care.Stay) error {
 			return nil
 		}
 		err := versions{other}.keep(ChangeReturn, []rowKey{{table.Stays, string(stay.ID)}}, func() error {
-			return saveVersion(other, table.Stays, &stay, stay.Version, stay.Data.WithReturn(back.Until, back.BackAt, now))
+			return saveVersion(other, care.StaysTable, &stay, stay.Version, stay.Data.WithReturn(back.Until, back.BackAt, now))
 		})
 		if err != nil {
 			return err

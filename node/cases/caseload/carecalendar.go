@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -82,7 +81,7 @@ func (cs *Cases) tellOfClosedDays(tx domain.Tx, changed feature.ChangedCalendar)
 	if days == nil {
 		return nil
 	}
-	met, err := stored.Where(tx, table.Tasks, func(r care.Record[care.Task]) bool {
+	met, err := care.TasksTable.Where(tx, func(r care.Record[care.Task]) bool {
 		return r.Data.Done.IsZero() && r.Data.At != "" && slices.Contains(days, r.Data.Due)
 	})
 	if err != nil {

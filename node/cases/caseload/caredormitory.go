@@ -20,7 +20,7 @@ import (
 // readDormitories returns the houses of this balai in order of site and name. It is for
 // features that have asked the authorizer.
 func readDormitories(tx domain.Tx) ([]care.Dormitory, error) {
-	list, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
+	list, err := care.HousesTable.Rows(tx, domain.NodeOwner)
 	slices.SortFunc(list, func(a, b care.Dormitory) int {
 		return cmp.Or(spelling.CompareLabels(a.Site, b.Site), spelling.CompareLabels(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
 	})
@@ -30,7 +30,7 @@ func readDormitories(tx domain.Tx) ([]care.Dormitory, error) {
 // TakenBeds tells which beds somebody has, whoever that is.
 func TakenBeds(tx domain.Tx) (map[care.ID]bool, error) {
 	taken := map[care.ID]bool{}
-	err := stored.Each(tx, table.Beds, domain.NodeOwner, "", func(bed string, use BedUse) error {
+	err := BedsTable.Each(tx, domain.NodeOwner, "", func(bed string, use BedUse) error {
 		_, err := domain.UnopenedCase(tx, use.Case)
 		if errors.Is(err, domain.NotFound) { // erased, so the bed is free
 			return nil
@@ -66,7 +66,7 @@ func (k *Care) PutDormitory(ctx context.Context, by domain.Actor, version uint64
 		var was care.Dormitory
 		if h.ID == "" {
 			h.ID, version = care.ID(k.cs.cfg.NewID()), 0
-		} else if found, err := tx.Get(table.Houses, domain.NodeOwner, string(h.ID), &was); err != nil || !found {
+		} else if found, err := care.HousesTable.Get(tx, domain.NodeOwner, h.ID, &was); err != nil || !found {
 			return errors.Join(err, domain.NotFound.Because("there is no such house"))
 		}
 		if was.Version != version {
@@ -80,7 +80,7 @@ func (k *Care) PutDormitory(ctx context.Context, by domain.Actor, version uint64
 			return err
 		}
 		h.Beds, h.Version = beds, was.Version+1
-		return registerhistory.Put(tx, table.Houses, string(h.ID), h, k.cs.now())
+		return registerhistory.Put(tx, care.HousesTable, string(h.ID), h, k.cs.now())
 	})
 	return stored.ZeroOnError(h, err)
 }
@@ -91,7 +91,7 @@ func (k *Care) checkResidents(tx domain.Tx, was, h care.Dormitory) error {
 	tx, now := domain.UnguardedTx(tx), k.cs.cfg.Now()
 	for _, b := range was.Beds {
 		var use BedUse
-		if found, err := tx.Get(table.Beds, domain.NodeOwner, string(b.ID), &use); err != nil {
+		if found, err := BedsTable.Get(tx, domain.NodeOwner, b.ID, &use); err != nil {
 			return err
 		} else if !found || caseErased(tx, use.Case) {
 			continue
@@ -133,7 +133,7 @@ func (k *Care) beds(tx domain.Tx, was care.Dormitory, list []care.Bed) ([]care.B
 			continue
 		}
 		var use BedUse
-		if found, err := tx.Get(table.Beds, domain.NodeOwner, string(b.ID), &use); err != nil {
+		if found, err := BedsTable.Get(tx, domain.NodeOwner, b.ID, &use); err != nil {
 			return nil, err
 		} else if !found {
 			continue
@@ -177,7 +177,7 @@ func (k *Care) board(r *domain.GuardedTx, by domain.Actor) (out []care.Dormitory
 func (k *Care) bed(tx *domain.GuardedTx, by domain.Actor, b care.Bed) (care.BedView, error) {
 	v := care.BedView{Bed: b}
 	var use BedUse
-	found, err := tx.Get(table.Beds, domain.NodeOwner, string(b.ID), &use)
+	found, err := BedsTable.Get(tx, domain.NodeOwner, b.ID, &use)
 	if err != nil || !found {
 		return v, err
 	}
@@ -194,7 +194,7 @@ func (k *Care) bed(tx *domain.GuardedTx, by domain.Actor, b care.Bed) (care.BedV
 		return v, err
 	}
 	var r care.Record[care.Stay]
-	if _, err := tx.Get(table.Stays, string(c.ID), string(use.Stay), &r); err != nil {
+	if _, err := care.StaysTable.Get(tx, c.ID, use.Stay, &r); err != nil {
 		return v, err
 	}
 	v.Case, v.Number, v.Initials, v.Since = c.ID, c.Number, p.Initials(), r.Data.From

@@ -57,7 +57,7 @@ func (f *caseTx) discharge(d care.Discharge) error {
 		return err
 	}
 	r := newRecord(f, d)
-	if err := put(f.tx, table.Discharges, f.c.ID, string(r.ID), r); err != nil {
+	if err := put(f.tx, care.DischargesTable, f.c.ID, string(r.ID), r); err != nil {
 		return err
 	}
 	return f.end(d.Reason)
@@ -65,7 +65,7 @@ func (f *caseTx) discharge(d care.Discharge) error {
 
 // dischargeFaults returns what is missing before the case can end as d says, and sets the day of that.
 func (f *caseTx) dischargeFaults(d care.Discharge) (domain.Checker, error) {
-	all, err1 := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	all, err1 := care.RecordsOf(f.tx, care.PlansTable, f.c.ID)
 	faults, err2 := f.tryEventDay(d.Day)
 	var plan *care.Plan
 	if current := care.PlanOf(all).Current; current != nil {
@@ -92,7 +92,7 @@ func (k *Care) Settle(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 		}
 		if in.Component != "" {
 			given := newRecord(f, in.Service(f.day(f.EventTime())))
-			if err := put(f.tx, table.Services, id, string(given.ID), given); err != nil {
+			if err := put(f.tx, care.ServicesTable, id, string(given.ID), given); err != nil {
 				return err
 			}
 			if err := (aidLog{f}).entered(given); err != nil {
@@ -100,7 +100,7 @@ func (k *Care) Settle(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 			}
 		}
 		r := newRecord(f, in.Record())
-		if err := put(f.tx, table.Discharges, id, string(r.ID), r); err != nil {
+		if err := put(f.tx, care.DischargesTable, id, string(r.ID), r); err != nil {
 			return err
 		}
 		return f.end(domain.EndedHere)
@@ -110,7 +110,7 @@ func (k *Care) Settle(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 // mustBeDischarged returns a Conflict if the case was served by a plan: then it
 // ends with a record of how.
 func (f *caseTx) mustBeDischarged() error {
-	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.PlansTable, f.c.ID)
 	if err != nil {
 		return err
 	}

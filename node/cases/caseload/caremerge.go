@@ -6,6 +6,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -49,7 +50,7 @@ func (m *merger) careRecord(kind care.Kind, r care.Record[care.Checked]) error {
 		}
 	}
 	m.added = true
-	return put(m.tx, kind.Table, m.c.ID, string(r.ID), r)
+	return put(m.tx, stored.As[care.Record[care.Checked]](kind.Table), m.c.ID, string(r.ID), r)
 }
 
 // originOfRecord never takes a stay for ours. It comes without its bed, which staff must give again.

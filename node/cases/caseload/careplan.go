@@ -30,8 +30,7 @@ func (f *caseTx) setPlanHead(p *care.Plan, h care.PlanHead) error {
 	if h.Conference == "" {
 		return nil
 	}
-	var have struct{}
-	found, err := f.tx.Get(table.Conferences, string(f.c.ID), string(h.Conference), &have)
+	found, err := stored.Has(f.tx, table.Conferences, f.c.ID, h.Conference)
 	if err == nil && !found {
 		err = domain.JoinFieldErrors(domain.FieldError{Field: "conference", Words: "is not a conference of this case"})
 	}
@@ -115,10 +114,10 @@ func (k *Care) editPlan(
 		}
 		if own {
 			r = base
-			return updateRecord(f, table.Plans, &r, version, mine)
+			return updateRecord(f, care.PlansTable, &r, version, mine)
 		}
 		r = newRecord(f, mine)
-		return saveRecord(f, table.Plans, r)
+		return saveRecord(f, care.PlansTable, r)
 	})
 	return stored.ZeroOnError(r, err)
 }
@@ -127,7 +126,7 @@ func (k *Care) editPlan(
 // is a draft of this balai already. If not, its number is the next one and it
 // is approved by nobody.
 func (f *caseTx) planDraft() (care.Record[care.Plan], bool, error) {
-	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.PlansTable, f.c.ID)
 	if err != nil {
 		return care.Record[care.Plan]{}, false, err
 	}
@@ -163,7 +162,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by domain.Actor, id domain.CaseI
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}
-		all, err := records[care.Plan](f.tx, table.Plans, id)
+		all, err := care.RecordsOf(f.tx, care.PlansTable, id)
 		if err != nil {
 			return err
 		}
@@ -177,7 +176,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by domain.Actor, id domain.CaseI
 		r = *v.Draft
 		p := r.Data
 		p.Approved, p.ApprovedBy = f.now, by.User
-		return changeRecord(f, ChangeApproval, table.Plans, &r, version, p)
+		return changeRecord(f, ChangeApproval, care.PlansTable, &r, version, p)
 	})
 	return stored.ZeroOnError(r, err)
 }
@@ -196,7 +195,7 @@ func (k *Care) EndGoal(
 		if err := k.cs.editable(f.c); err != nil {
 			return err
 		}
-		all, err := records[care.Plan](f.tx, table.Plans, id)
+		all, err := care.RecordsOf(f.tx, care.PlansTable, id)
 		if err != nil {
 			return err
 		}
@@ -210,7 +209,7 @@ func (k *Care) EndGoal(
 			return domain.NotFound.Because("there is no such goal in the plan")
 		}
 		return versions{f}.keep(ChangeGoalResult, allRowsOf(table.Plans), func() error {
-			if err := endRecord(f, ChangeGoalResult, table.Plans, &r, version, p, goal); err != nil {
+			if err := endRecord(f, ChangeGoalResult, care.PlansTable, &r, version, p, goal); err != nil {
 				return err
 			}
 			return f.endGoalInDraft(v.Draft, goal, said)
@@ -228,7 +227,7 @@ func (f *caseTx) endGoalInDraft(draft *care.Record[care.Plan], goal care.ID, sai
 		return nil
 	}
 	p, _ := withGoalResult(draft.Data, goal, said)
-	return endRecord(f, ChangeGoalResult, table.Plans, draft, draft.Version, p, goal)
+	return endRecord(f, ChangeGoalResult, care.PlansTable, draft, draft.Version, p, goal)
 }
 
 // withGoalResult is p with a result at one of its goals.

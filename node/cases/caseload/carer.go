@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
@@ -24,7 +22,7 @@ var dangersFromOthers = []danger.Kind{danger.Threat, danger.Violence, danger.Pro
 
 // CarersOf returns the confirmed carers in the links under a case or a handoff. skip may be nil.
 func CarersOf(tx domain.Tx, owner string, now time.Time, skip func(LinkRow) bool) (carers []referral.DistantCarer, _ error) {
-	rows, err := stored.Rows[LinkRow](tx, table.FamilyLinks, domain.CaseID(owner))
+	rows, err := FamilyLinksTable.Rows(tx, domain.CaseID(owner))
 	if err != nil {
 		return nil, err
 	}

@@ -19,6 +19,8 @@ import (
 // to two people.
 type BedUse care.BedUse
 
+var BedsTable = stored.Table[BedUse]{Name: table.Beds}
+
 // Admit gives a person a bed from a day on. The error is Invalid if the house is for others,
 // Conflict if the bed is taken or closed or the person has one or died before, else those of Cases.Edit.
 // During a transfer it is Frozen only at the destination, until the person has arrived.
@@ -92,7 +94,7 @@ func (k *Care) GoAway(
 		if !sureOfTime && now.Data.BeginsBeforeReturn(a, f.now.In(f.cfg.Zone)) {
 			return domain.JoinFieldErrors(domain.FieldError{Field: "sureOfTime", Words: "that time is before the person's last return"})
 		}
-		return changeRecord(f, ChangeAbsence, table.Stays, now, now.Version, s)
+		return changeRecord(f, ChangeAbsence, care.StaysTable, now, now.Version, s)
 	})
 }
 
@@ -150,7 +152,7 @@ func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Tim
 	if err := domain.JoinFieldErrors(slices.Concat(dayFieldErrors(f, "day", day), last.Check(), hourFaults)...); err != nil {
 		return err
 	}
-	if err := changeRecord(f, ChangeReturn, table.Stays, r, r.Version, s); err != nil {
+	if err := changeRecord(f, ChangeReturn, care.StaysTable, r, r.Version, s); err != nil {
 		return err
 	}
 	return f.raisePresence(true)
@@ -192,7 +194,7 @@ func (k *Care) changeStay(
 
 // stayNow returns the stay here that has not ended, or nil.
 func (f *caseTx) stayNow() (*care.Record[care.Stay], error) {
-	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.StaysTable, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -205,7 +207,7 @@ func (f *caseTx) stayNow() (*care.Record[care.Stay], error) {
 
 // latestStay is zero if the case has never had a bed here.
 func (f *caseTx) latestStay() (care.Record[care.Stay], error) {
-	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.StaysTable, f.c.ID)
 	return care.LatestStay(all, f.cfg.Balai), err
 }
 
@@ -232,7 +234,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 		return r, err
 	}
 	place := strings.Join(append([]string{placeOfBed(h, bed)}, further...), "; ")
-	before, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	before, err := care.RecordsOf(f.tx, care.StaysTable, f.c.ID)
 	if err != nil {
 		return r, err
 	}
@@ -259,7 +261,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := f.takeBeds(r); err != nil {
 		return r, err
 	}
-	if err := saveRecord(f, table.Stays, r); err != nil {
+	if err := saveRecord(f, care.StaysTable, r); err != nil {
 		return r, err
 	}
 	if err := f.fitStay(&r); err != nil {
@@ -268,12 +270,12 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := f.raisePresence(false); err != nil {
 		return r, err
 	}
-	return stored.Row[stayRecord](f.tx, table.Stays, f.c.ID, r.ID) // with the absence that another case may have given it
+	return care.StaysTable.Row(f.tx, f.c.ID, r.ID) // with the absence that another case may have given it
 }
 
 func checkBedIsFree(tx domain.Tx, bed care.Bed) error {
 	var taken BedUse
-	found, err := tx.Get(table.Beds, domain.NodeOwner, string(bed.ID), &taken)
+	found, err := BedsTable.Get(tx, domain.NodeOwner, bed.ID, &taken)
 	switch {
 	case err != nil:
 		return fmt.Errorf("read who has a bed: %w", err)
@@ -291,7 +293,7 @@ func placeOfBed(h care.Dormitory, bed care.Bed) string {
 
 func (f *caseTx) takeBeds(r care.Record[care.Stay]) (err error) {
 	for _, bed := range r.Data.Beds() {
-		if err := put(f.tx, table.Beds, domain.NodeOwner, string(bed), BedUse{f.c.ID, r.ID}); err != nil {
+		if err := put(f.tx, BedsTable, domain.NodeOwner, string(bed), BedUse{f.c.ID, r.ID}); err != nil {
 			return err
 		}
 	}
@@ -337,7 +339,7 @@ func (f *caseTx) leave(r *care.Record[care.Stay], day domain.Day, why string) er
 	if why == care.LeftByDeath { // it is taken back with the death
 		kind = ChangeDeath
 	}
-	return changeRecord(f, kind, table.Stays, r, r.Version, s)
+	return changeRecord(f, kind, care.StaysTable, r, r.Version, s)
 }
 
 // vacate frees the bed of a case that ended here or went elsewhere. Whoever
@@ -380,7 +382,7 @@ func (f *caseTx) putStayEnd(why string) (bool, error) {
 	if err := f.freeBeds(r.Data); err != nil {
 		return false, fmt.Errorf("free a bed: %w", err)
 	}
-	return true, put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
+	return true, put(f.tx, care.StaysTable, f.c.ID, string(r.ID), r)
 }
 
 // putAbsenceEnd ends an open absence without a return.
@@ -393,5 +395,5 @@ func (f *caseTx) putAbsenceEnd(day domain.Day) error {
 		return nil
 	}
 	r.Data, r.Version = r.Data.WithoutAbsence(day), r.Version+1
-	return put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
+	return put(f.tx, care.StaysTable, f.c.ID, string(r.ID), r)
 }

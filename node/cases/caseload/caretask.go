@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/paging"
@@ -32,7 +33,7 @@ func (k *Care) AddTask(ctx context.Context, by domain.Actor, id domain.CaseID, t
 			return err
 		}
 		r = newRecord(f, t)
-		return saveRecord(f, table.Tasks, r)
+		return saveRecord(f, care.TasksTable, r)
 	})
 	return stored.ZeroOnError(r, err)
 }
@@ -56,7 +57,7 @@ func (k *Care) finishTask(f *caseTx, by domain.Actor, task care.ID, result strin
 	if err := tasksOpen(f.c); err != nil {
 		return r, err
 	}
-	found, err := f.tx.Get(table.Tasks, string(f.c.ID), string(task), &r)
+	found, err := care.TasksTable.Get(f.tx, f.c.ID, task, &r)
 	switch {
 	case err != nil:
 		return r, fmt.Errorf("read a task of case %s: %w", f.c.ID, err)
@@ -70,7 +71,8 @@ func (k *Care) finishTask(f *caseTx, by domain.Actor, task care.ID, result strin
 	if care.EndsByRecord(r.Data.Kind) {
 		return r, domain.Conflict.Because("this task ends by itself once its work is recorded in the case")
 	}
-	err = endRecord(f, ChangeTaskDone, table.Tasks, &r, r.Version, r.Data.EndedAs(care.Task{Done: f.now, DoneBy: by.User, Result: result}), "")
+	done := r.Data.EndedAs(care.Task{Done: f.now, DoneBy: by.User, Result: result})
+	err = endRecord(f, ChangeTaskDone, care.TasksTable, &r, r.Version, done, "")
 	return r, err
 }
 
@@ -127,7 +129,7 @@ func (cs *Cases) dues(tx domain.Tx, c domain.Case, cal care.Calendar) ([]care.Du
 		return nil, nil
 	}
 	d := care.Dossier{Case: c, Balai: cs.cfg.Balai, Zone: cs.cfg.Zone}
-	steps, err := stored.Rows[stepRow](tx, table.Steps, c.ID)
+	steps, err := timeline.StepsTable.Rows(tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +137,7 @@ func (cs *Cases) dues(tx domain.Tx, c domain.Case, cal care.Calendar) ([]care.Du
 		d.Steps = append(d.Steps, row.HistoryEntry)
 		d.Imported = cmp.Or(d.Imported, row.Imported)
 	}
-	if d.Consents, err = stored.Rows[domain.Consent](tx, table.Consents, c.ID); err != nil {
+	if d.Consents, err = domain.ConsentsTable.Rows(tx, c.ID); err != nil {
 		return nil, err
 	}
 	d.Consents = slices.DeleteFunc(d.Consents, domain.Consent.IsVoid)
@@ -326,12 +328,12 @@ func readMissingWork(tx domain.Tx, d *care.Dossier) (err error) {
 		return nil
 	}
 	if care.PlanOf(d.Care.Plans).Current == nil {
-		d.Care.Services, err = records[care.Service](tx, table.Services, d.Case.ID)
+		d.Care.Services, err = care.RecordsOf(tx, care.ServicesTable, d.Case.ID)
 	}
 	if err != nil || d.Imported.Backlog == "" {
 		return err
 	}
-	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, d.Case.ID)
+	sheets, err := forms.FormSheetsTable.Rows(tx, d.Case.ID)
 	bySocialWorker := func(g forms.Signature) bool { return g.Profession == forms.SocialWorker }
 	d.Assessed = slices.ContainsFunc(sheets, func(s forms.FormInstance) bool {
 		code, _, _, _ := s.Form.Split()

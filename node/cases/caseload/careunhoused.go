@@ -8,7 +8,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // BoardAndUnhoused returns what Board returns, and who may need a bed among the cases that by may
@@ -57,7 +56,7 @@ func (k *Care) unhoused(tx *domain.GuardedTx, by domain.Actor, id domain.CaseID)
 	if err != nil {
 		return nil, err
 	}
-	stays, err := records[care.Stay](tx, table.Stays, id)
+	stays, err := care.RecordsOf(tx, care.StaysTable, id)
 	hadBedHere := slices.ContainsFunc(stays, func(r care.Record[care.Stay]) bool { return r.Balai == k.cs.cfg.Balai })
 	if err != nil || hadBedHere && oldBed == "" {
 		return nil, err

@@ -6,7 +6,7 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // The packages below this one cannot name caseTx, so they take it as an interface: casewrite.File, or caseforms.File and
@@ -34,17 +34,17 @@ func (f *caseTx) Knows(c, other domain.Case) bool {
 	return other.Among(own)
 }
 
-func (f *caseTx) Put(t table.Name, id string, row any) error { return put(f.tx, t, f.c.ID, id, row) }
+func (f *caseTx) Writer() stored.Writer { return caseWriter{f.tx} }
 
 func (f *caseTx) NewTask(task care.Task) care.Record[care.Task] { return newRecord(f, task) }
 
 func (f *caseTx) PutTask(task care.Record[care.Task]) error {
-	return put(f.tx, table.Tasks, f.c.ID, string(task.ID), task)
+	return put(f.tx, care.TasksTable, f.c.ID, string(task.ID), task)
 }
 
-func (f *caseTx) SaveTask(task care.Record[care.Task]) error { return saveRecord(f, table.Tasks, task) }
-
-func (f *caseTx) TasksChanged(id domain.CaseID) { f.tx.After(func() { f.taskIndex.Changed(id) }) }
+func (f *caseTx) SaveTask(task care.Record[care.Task]) error {
+	return saveRecord(f, care.TasksTable, task)
+}
 
 func (f *caseTx) Other(id domain.CaseID) (casewrite.File, error) { return f.loadFile(f.tx, id) }
 

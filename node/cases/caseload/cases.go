@@ -5,12 +5,12 @@ import (
 	"io"
 	"iter"
 	"log/slog"
-	"sync"
 	"time"
 
 	"serasi/node/cases/caseload/internal/caseindex"
 	"serasi/node/cases/caseload/internal/hiddencases"
 	"serasi/node/domain"
+	"serasi/node/domain/concurrent"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -107,7 +107,7 @@ type Cases struct {
 	hidden  hiddencases.Finder
 
 	taskIndex TaskIndex
-	channels  sync.Map // of IntakeChannel, by ByRequest and ByReferral
+	channels  concurrent.Map // of IntakeChannel, by ByRequest and ByReferral
 
 	decoding chan struct{} // full while Thumbnail has a picture in memory
 }
@@ -123,6 +123,7 @@ func New(c Config) (*Cases, error) {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
 	cs := &Cases{cfg: c, authorizer: authorizer, taskIndex: noTaskIndex{}, decoding: make(chan struct{}, 1)}
+	cs.channels = concurrent.NewMap()
 	cs.indexer = &caseindex.Keeper{Store: c.Store, Index: c.Index, Log: c.Log}
 	cs.hidden = hiddencases.Finder{
 		Guard: c.Guard, NewID: c.NewID, Tell: c.NotifyLead,

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload/casenumbers"
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
@@ -134,14 +135,21 @@ func (cs *Cases) writeIn(tx domain.Tx, by domain.Actor, act domain.Action, what 
 	return cs.record(tx, by, act, what, c)
 }
 
-func put(tx domain.Tx, t table.Name, owner domain.CaseID, id string, v any) error {
-	if err := tx.Put(t, string(owner), id, v); err != nil {
+func put[T any](tx domain.Tx, t stored.Table[T], owner domain.CaseID, id string, row T) error {
+	return t.Put(caseWriter{tx}, owner, id, row)
+}
+
+// A caseWriter writes the rows of a case, and keeps the stored rows that are derived from them up to date.
+type caseWriter struct{ domain.Tx }
+
+func (w caseWriter) Put(t table.Name, owner, id string, v any) error {
+	if err := w.Tx.Put(t, owner, id, v); err != nil {
 		return fmt.Errorf("write %s: %w", t, err)
 	}
 	if stay, ok := v.(care.Record[care.Stay]); ok {
-		return noteNights(tx, stay)
+		return noteNights(w.Tx, stay)
 	}
-	return voidDoseDigest(tx, t, owner, id)
+	return voidDoseDigest(w.Tx, t, domain.CaseID(owner), id)
 }
 
 func count(tx domain.Tx, t table.Name, owner domain.CaseID) (int, error) {
@@ -206,7 +214,7 @@ func (f *caseTx) Save(touched bool) error {
 	if f.cfg.NoCases {
 		return domain.Conflict.Because("this node only relays and votes (no-cases); cases are kept at a balai")
 	}
-	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), &f.c); err != nil {
+	if err := put(f.tx, domain.CasesTable, f.c.ID, string(f.c.ID), f.c); err != nil {
 		return err
 	}
 	if err := f.noteMadeConfidential(); err != nil {
@@ -229,10 +237,7 @@ func (f *caseTx) Save(touched bool) error {
 
 // indexAfterCommit tells the index, once the transaction is durable.
 func (f *caseTx) indexAfterCommit(e domain.Entry) {
-	f.tx.After(func() {
-		f.indexer.Put(e)
-		f.taskIndex.Changed(e.ID)
-	})
+	f.tx.After(func() { f.indexer.Put(e) })
 }
 
 // Step writes what became of the case.
@@ -252,7 +257,7 @@ func (f *caseTx) Step(s domain.HistoryEntry) error {
 			return err
 		}
 	}
-	return put(f.tx, table.Steps, f.c.ID, s.ID, f.withChanges(s))
+	return put(f.tx, timeline.StepsTable, f.c.ID, s.ID, f.withChanges(s))
 }
 
 // write is Guard.WriteCase for a change of the case itself.

@@ -15,5 +15,5 @@ func (k *Care) Catalogue(_ context.Context, by domain.Actor) ([]care.CatalogueLi
 
 // CareLists changes the calendar and the catalogue in the transaction of a caller who has checked the right to do so.
 func (cs *Cases) CareLists() carelists.Lists {
-	return carelists.Lists{Facts: cs.cfg.Facts, Changed: func() { cs.taskIndex.Stale() }}
+	return carelists.Lists{Facts: cs.cfg.Facts}
 }

@@ -34,7 +34,7 @@ const maxChanges = 50
 func (cs *Cases) ChangesSince(ctx context.Context, by domain.Actor, id domain.CaseID, request string) (CaseChanges, error) {
 	var all []CaseChange
 	err := cs.cfg.ForReading().ReadCase(ctx, by, domain.KeepPrivacy, ofEntries, id, func(r *domain.GuardedTx, c domain.Case) error {
-		q, err := stored.Row[privacy.SubjectRequest](r, table.Requests, id, request)
+		q, err := privacy.RequestsTable.Row(r, id, request)
 		if err != nil || q.ID == "" {
 			return cmp.Or(err, errNoEntry)
 		}
@@ -74,7 +74,7 @@ func (u entryUser) changesSince(since time.Time) (list []CaseChange, _ error) {
 		}
 		list = append(list, change)
 	}
-	retractions, err := stored.Rows[RetractionRow](u.tx, table.Retractions, u.c.ID)
+	retractions, err := RetractionsTable.Rows(u.tx, u.c.ID)
 	for _, r := range retractions {
 		if r.InForce() && !r.At.Before(since) && mayKnow(r.Visibility) {
 			list = append(list, CaseChange{Kind: r.Rows[0].Table, Claim: r.Claim, At: r.At, Retracted: true})

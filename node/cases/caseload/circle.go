@@ -13,8 +13,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
@@ -154,7 +152,7 @@ func seesAll(domain.ConfidentialityGroup) bool { return true }
 func (cs *Cases) circleOf(
 	tx domain.Tx, c domain.Case, lang domain.Language, sees forms.Sight,
 ) (Circle, error) {
-	rows, err1 := records[care.RelatedPerson](tx, table.Circle, c.ID)
+	rows, err1 := care.RecordsOf(tx, care.CircleTable, c.ID)
 	consents, err2 := disclosure.Consents(tx, c)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
 	file, err4 := personFileOf(tx, c)
@@ -367,7 +365,7 @@ func (cs *Cases) lookAtChannels(tx domain.Tx, a *RelatedPersonView) error {
 // Unasked returns those who wait for news of a case, and about whom the person has not been asked.
 // It is for the index of what waits, and asks no authorizer.
 func (cs *Cases) Unasked(tx domain.Tx, c domain.Case) ([]RelatedPersonView, error) {
-	rows, err := stored.Rows[care.Record[care.RelatedPerson]](tx, table.Circle, c.ID)
+	rows, err := care.CircleTable.Rows(tx, c.ID)
 	if !slices.ContainsFunc(rows, func(r care.Record[care.RelatedPerson]) bool {
 		return !r.Data.Asked.IsZero() && r.Data.Answered.IsZero()
 	}) {

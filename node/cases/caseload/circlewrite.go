@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -42,7 +41,7 @@ func (cs *Cases) AddSomeone(
 		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return r.ID, err
 		}
-		return r.ID, saveRecord(f, table.Circle, r)
+		return r.ID, saveRecord(f, care.CircleTable, r)
 	})
 }
 
@@ -172,7 +171,7 @@ func (f *caseTx) agreeToNews(a RelatedPersonView, in NewsAnswer) error {
 		if err := f.withdrawAll(earlier); err != nil {
 			return err
 		}
-		if err := put(f.tx, table.Consents, f.c.ID, string(c.ID), c); err != nil {
+		if err := put(f.tx, domain.ConsentsTable, f.c.ID, string(c.ID), c); err != nil {
 			return err
 		}
 	}
@@ -263,7 +262,7 @@ func (f *caseTx) putSomeone(r care.Record[care.RelatedPerson]) error {
 		r.Written = f.now
 	}
 	r.Case, r.By, r.Balai, r.Version, r.Handoff = f.c.ID, f.by, f.cfg.Balai, r.Version+1, cmp.Or(f.OutgoingTransfer(), r.Handoff)
-	before, err := stored.Row[contactRecord](f.tx, table.Circle, f.c.ID, r.ID)
+	before, err := care.CircleTable.Row(f.tx, f.c.ID, r.ID)
 	if err != nil {
 		return err
 	}
@@ -271,7 +270,7 @@ func (f *caseTx) putSomeone(r care.Record[care.RelatedPerson]) error {
 	if err := domain.JoinFieldErrors(r.Data.Check()...); err != nil {
 		return err
 	}
-	return put(f.tx, table.Circle, f.c.ID, string(r.ID), r)
+	return put(f.tx, care.CircleTable, f.c.ID, string(r.ID), r)
 }
 
 func (f *caseTx) keepSomeone(r care.Record[care.RelatedPerson]) error {
@@ -282,7 +281,7 @@ func (f *caseTx) keepSomeone(r care.Record[care.RelatedPerson]) error {
 }
 
 func (f *caseTx) someoneWithKey(key string) (care.Record[care.RelatedPerson], bool, error) {
-	rows, err := records[care.RelatedPerson](f.tx, table.Circle, f.c.ID)
+	rows, err := care.RecordsOf(f.tx, care.CircleTable, f.c.ID)
 	r, found := domain.First(rows, func(r care.Record[care.RelatedPerson]) bool { return namedBy(r, key) })
 	return r, found, err
 }

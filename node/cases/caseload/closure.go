@@ -8,7 +8,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // ofClosureRequest is stored in the audit trail.
@@ -80,7 +79,7 @@ func (k *Care) ApproveClosure(ctx context.Context, by domain.Actor, id domain.Ca
 		}
 		task := newRecord(f, care.Task{What: askToFollowUp + row.Closure.Contact, Kind: care.DueTask, Due: row.Closure.ContactDay})
 		err = f.keepClosure(closureRows, func() error {
-			if err := put(f.tx, table.Tasks, id, string(task.ID), task); err != nil {
+			if err := put(f.tx, care.TasksTable, id, string(task.ID), task); err != nil {
 				return err
 			}
 			if err := f.discharge(row.Closure.Discharge); err != nil {

@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 // Confer records a conference together with the tasks that it decided on: all of it, or nothing.
@@ -24,13 +23,13 @@ func (k *Care) Confer(ctx context.Context, by domain.Actor, id domain.CaseID, c 
 			}
 			faults.Within(domain.IndexedFieldName("tasks", i), append(t.Check(), unfit...))
 			r := newRecord(f, t)
-			if err := put(f.tx, table.Tasks, id, string(r.ID), r); err != nil {
+			if err := put(f.tx, care.TasksTable, id, string(r.ID), r); err != nil {
 				return err
 			}
 		}
 		if err := domain.JoinFieldErrors(faults...); err != nil {
 			return err
 		}
-		return saveRecord(f, table.Conferences, newRecord(f, c))
+		return saveRecord(f, care.ConferencesTable, newRecord(f, c))
 	})
 }

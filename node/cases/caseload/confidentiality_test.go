@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 )
 
@@ -158,7 +159,7 @@ func TestTheHeadDecidesAboutOldCases(t *testing.T) {
 	}
 	page, err := d.taskIndex.TaskItems(ctx, head, tasklist.TaskQuery{})
 	ok(t, err)
-	if !slices.ContainsFunc(page.Items, func(e tasklist.TaskItem) bool { return e.Kind == tasklist.ToClass && e.Count == 3 }) {
+	if !slices.ContainsFunc(page.Items, func(e todo.TaskItem) bool { return e.Kind == tasklist.ToClass && e.Count == 3 }) {
 		t.Errorf("the page of the head has %+v", page.Items)
 	}
 	none, napza := []domain.ConfidentialityGroup{}, []domain.ConfidentialityGroup{domain.SecretNAPZA}

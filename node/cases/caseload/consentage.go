@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -61,7 +60,7 @@ func (cs *Cases) Renewal(ctx context.Context, by domain.Actor, id domain.CaseID)
 		if err != nil {
 			return err
 		}
-		consents, err := stored.Rows[domain.Consent](tx, table.Consents, id)
+		consents, err := domain.ConsentsTable.Rows(tx, id)
 		out = Renewal{IsChild: born.IsChild(cs.now()), GraceEnd: born.GraceEnd()}
 		out.Consents = ConsentsToRenew(cs.cfg.Balai, born, consents, cs.now())
 		return err

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
@@ -16,12 +15,12 @@ import (
 
 // consents adds those that are new, and ends those that have ended there.
 func (m *merger) consents(list []domain.Consent) error {
-	retractions, err := stored.Rows[revocation.Retraction](m.tx, table.Retractions, m.c.ID)
+	retractions, err := revocation.RetractionsTable.Rows(m.tx, m.c.ID)
 	if err != nil {
 		return err
 	}
 	for _, c := range list {
-		have, err := stored.Row[domain.Consent](m.tx, table.Consents, m.c.ID, c.ID)
+		have, err := domain.ConsentsTable.Row(m.tx, m.c.ID, c.ID)
 		switch {
 		case err != nil:
 			return err
@@ -34,7 +33,7 @@ func (m *merger) consents(list []domain.Consent) error {
 			continue
 		}
 		m.added = true
-		if err := put(m.tx, table.Consents, m.c.ID, string(c.ID), have); err != nil {
+		if err := put(m.tx, domain.ConsentsTable, m.c.ID, string(c.ID), have); err != nil {
 			return err
 		}
 	}
@@ -75,7 +74,7 @@ func (f *caseTx) endsOfChange(change KeptChange) (ends []revocation.RowRef, _ er
 		if row.Table != table.Consents || row.isNew() {
 			continue
 		}
-		c, err := stored.Row[domain.Consent](f.tx, row.Table, f.c.ID, row.ID)
+		c, err := domain.ConsentsTable.Row(f.tx, f.c.ID, row.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -86,7 +85,7 @@ func (f *caseTx) endsOfChange(change KeptChange) (ends []revocation.RowRef, _ er
 
 // restoreConsents lets those consents of a new file hold again whose end its sender had recorded and has taken back.
 func (m *merger) restoreConsents(b Bundle) error {
-	consents, err := stored.Rows[domain.Consent](m.tx, table.Consents, m.c.ID)
+	consents, err := domain.ConsentsTable.Rows(m.tx, m.c.ID)
 	if err != nil {
 		return err
 	}
@@ -102,7 +101,7 @@ func (m *merger) restoreConsents(b Bundle) error {
 	for _, c := range restored {
 		c.Withdrawn = time.Time{}
 		m.added = true
-		if err := put(m.tx, table.Consents, m.c.ID, string(c.ID), c.EndedBy(others)); err != nil {
+		if err := put(m.tx, domain.ConsentsTable, m.c.ID, string(c.ID), c.EndedBy(others)); err != nil {
 			return err
 		}
 	}

@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/platform/feature"
 )
@@ -45,7 +43,7 @@ func intakePeopleOf(
 		return people, err
 	}
 	_, form, err1 := caseforms.SheetOf(tx, c.ID, sheet.ID)
-	answers, err2 := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
+	answers, err2 := forms.FormAnswersTable.Rows(tx, c.ID)
 	latest := forms.Latest(answers, sheet.ID)
 	section, _ := form.Section(sectionFamily)
 	family := mergeContacts(familyContacts(form.Form, section, latest[sectionFamily].Values, lang))

@@ -15,6 +15,7 @@ import (
 
 	"serasi/node/cases/caseload/lostdocs"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -40,6 +41,8 @@ type HandoffLink struct {
 
 	Succession *Succession `json:"succession,omitempty"` // set if the transfer is part of a merger of two balai
 }
+
+var CaseHandoffsTable = stored.Table[HandoffLink]{Name: table.CaseHandoffs}
 
 // Freeze locks a case that this balai offers to transfer to another one: staff can add to it but no longer edit it. The caller
 // queues the offer for the ledger in the same transaction, so a crash never leaves a frozen case without its offer. The caller
@@ -103,11 +106,13 @@ func (f *caseTx) checkOffer(link HandoffLink, packed VersionStamp) error {
 // indexForTravel stores the ids by which other balai know a case and its person. If the person is ever transferred
 // back here, those ids lead to the case file that this balai already has.
 func (cs *Cases) indexForTravel(tx domain.Tx, c domain.Case) error {
-	if err := put(tx, table.Handles, domain.NodeOwner, c.Handle, c.ID); err != nil {
+	if err := put(tx, domain.HandlesTable, domain.NodeOwner, c.Handle, c.ID); err != nil {
 		return err
 	}
-	return put(tx, table.Travellers, domain.NodeOwner, string(c.Person), c.ID)
+	return put(tx, travellersTable, domain.NodeOwner, string(c.Person), c.ID)
 }
+
+var travellersTable = stored.Table[domain.CaseID]{Name: table.Travellers}
 
 // HandOver ends the sender's responsibility for a case, once the ledger says that the balai stub.To has received
 // the person. The case stays here read-only, and stub is stored with it to tell staff where it went.
@@ -133,7 +138,7 @@ func (cs *Cases) HandOver(tx domain.Tx, stub Stub) (domain.Case, error) {
 	if !moved {
 		return c, cs.caseIn(tx, c, "").checkRepeated(stub.Handoff, linkGone)
 	}
-	return c, put(tx, table.Stubs, stub.Case, string(stub.Case), stub)
+	return c, put(tx, stubsTable, stub.Case, string(stub.Case), stub)
 }
 
 // NoteArrival records or corrects the time at which a transferred person arrived at this balai. From then on staff
@@ -145,7 +150,7 @@ func NoteArrival(tx domain.Tx, c domain.Case, h domain.HandoffID, at time.Time) 
 		return nil
 	}
 	c.Arrived = at.UTC()
-	return put(tx, table.Cases, c.ID, string(c.ID), c)
+	return put(tx, domain.CasesTable, c.ID, string(c.ID), c)
 }
 
 // TakeOver makes the destination responsible for a case, once the ledger says that the person was received.
@@ -244,7 +249,7 @@ func (cs *Cases) Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (do
 		return c, err
 	}
 	stub := Stub{Case: id, Handoff: h, To: c.From, Epoch: c.Epoch, At: c.Changed}
-	return c, put(tx, table.Stubs, id, string(id), stub)
+	return c, put(tx, stubsTable, id, string(id), stub)
 }
 
 // SawEpoch stores a case's epoch, a counter that the ledger raises whenever another balai becomes responsible for the case. It
@@ -258,7 +263,7 @@ func (cs *Cases) SawEpoch(tx domain.Tx, id domain.CaseID, epoch uint64) error {
 		return nil
 	}
 	c.Epoch = epoch
-	return put(tx, table.Cases, id, string(id), c)
+	return put(tx, domain.CasesTable, id, string(id), c)
 }
 
 // Link records that the person was referred to another balai for a service while the case stays here, so that the
@@ -268,7 +273,7 @@ func (cs *Cases) Link(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error 
 	if err != nil {
 		return err
 	}
-	isRecorded, err := tx.Get(table.CaseHandoffs, string(id), string(h), new(HandoffLink))
+	isRecorded, err := CaseHandoffsTable.Get(tx, id, h, new(HandoffLink))
 	if err != nil {
 		return err
 	}
@@ -388,7 +393,7 @@ func (cs *Cases) recordCustody(tx domain.Tx, c domain.Case, move custodyMove) er
 // linkOf returns the record of how far the transfer h has changed this case. If none is stored, it returns a new one without a stage.
 func (f *caseTx) linkOf(h domain.HandoffID) (HandoffLink, error) {
 	link := HandoffLink{Handoff: h, At: f.now}
-	if _, err := f.tx.Get(table.CaseHandoffs, string(f.c.ID), string(h), &link); err != nil {
+	if _, err := CaseHandoffsTable.Get(f.tx, f.c.ID, h, &link); err != nil {
 		return link, fmt.Errorf("read handoffs of case %s: %w", f.c.ID, err)
 	}
 	return link, nil
@@ -401,5 +406,5 @@ func (f *caseTx) setLink(h domain.HandoffID, stage string) error {
 		return err
 	}
 	link.Stage, link.At = stage, f.now
-	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), link)
+	return put(f.tx, CaseHandoffsTable, f.c.ID, string(h), link)
 }

@@ -69,7 +69,7 @@ func (cs *Cases) Danger(ctx context.Context, by domain.Actor, id domain.CaseID, 
 			r.Line.What = ofCase
 		}
 		p, err1 := PersonForTeam(r, cs.Assistance().authorizer(), by, c)
-		stays, err2 := records[care.Stay](r, table.Stays, id)
+		stays, err2 := care.RecordsOf(r, care.StaysTable, id)
 		worker, err3 := accountOf(r, c.Lead)
 		stay, _ := care.CurrentStay(stays, cs.cfg.Balai)
 		v.Case, v.Number, v.Name, v.Bed, v.Worker = id, c.Number, p.Initials(), stay.Data.Place, worker.Name
@@ -158,7 +158,7 @@ func (cs *Cases) toldOf(tx domain.Tx, file DangerFile, m danger.Mark) (list []da
 	staff, err1 := access.StaffOf(tx)
 	duty, err2 := access.DutyOf(tx)
 	team, err3 := access.TeamOf(tx, file.Case.ID)
-	grants, err4 := stored.Rows[access.Grant](tx, table.Grants, domain.NodeOwner)
+	grants, err4 := access.GrantsTable.Rows(tx, domain.NodeOwner)
 	order := map[domain.UserID]int{}
 	for _, u := range staff {
 		member, _ := access.MemberAmong(team, u.ID, cs.now())
@@ -251,9 +251,11 @@ func (cs *Cases) KnowDanger(ctx context.Context, by domain.Actor, id domain.Case
 			now.Signs[s.ID] = cs.now()
 		}
 		maps.Copy(now.Signs, file.readingOf(by.User).Signs)
-		return put(r, table.DangerReadings, id, string(by.User), now)
+		return put(r, dangerReadingsTable, id, string(by.User), now)
 	})
 }
+
+var dangerReadingsTable = stored.Table[danger.Reading]{Name: table.DangerReadings}
 
 // withoutToken is by for a question of what they may know, once their token was asked for its scope.
 func withoutToken(by domain.Actor) domain.Actor {
@@ -331,7 +333,7 @@ func (cs *Cases) writeLowering(r *domain.GuardedTx, by domain.Actor, file Danger
 		}
 		f, entry := cs.caseIn(r, c, by.User),
 			danger.Entry{Lowered: &danger.Lowering{Signs: list, Reason: l.Reason, Words: l.Words}, Confidentiality: at.group}
-		if err := saveRecord(f, table.Dangers, newRecord(f, entry)); err != nil {
+		if err := saveRecord(f, care.DangersTable, newRecord(f, entry)); err != nil {
 			return err
 		}
 	}
@@ -348,11 +350,11 @@ func raisedRecord(c domain.CaseID, s danger.Sign) care.Record[danger.Entry] {
 // raise keeps a sign that no saved answer tells, and reports whether it is new. The caller saves the case.
 func (f *caseTx) raise(s danger.Sign) (bool, error) {
 	r := raisedRecord(f.c.ID, s)
-	if found, err := f.tx.Get(table.Dangers, string(f.c.ID), string(r.ID), new(struct{})); found || err != nil {
+	if found, err := stored.Has(f.tx, table.Dangers, f.c.ID, r.ID); found || err != nil {
 		return false, err
 	}
 	r.Handoff = f.transferUnderWay()
-	return true, put(f.tx, table.Dangers, f.c.ID, string(r.ID), r)
+	return true, put(f.tx, care.DangersTable, f.c.ID, string(r.ID), r)
 }
 
 // transferUnderWay is OutgoingTransfer for what the destination may write before the person has come.

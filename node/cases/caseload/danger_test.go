@@ -18,6 +18,7 @@ import (
 	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
+	"serasi/node/tests/tasktest"
 )
 
 // ward is one case with its worker, supervisor, nurse and whoever is on duty, behind the real permission table.
@@ -33,8 +34,8 @@ func newWard(t *testing.T, code domain.BalaiCode) *ward {
 	w := &ward{desk: newDesk(t, code, wib), t: t}
 	w.conf.Authorizer, w.conf.Trail = access.Authorizer{Clock: w.now}, access.AuditTrail{Clock: w.now}
 	w.Cases = surely(caseload.New(w.conf))
-	w.taskIndex = tasklist.Over(w.Cases)
-	w.store.Wrote = w.taskIndex.Wrote
+	w.taskIndex = tasktest.IndexOver(w.Cases)
+	w.store.KeepHistory()
 	hire := func(digit string, role domain.Role, unit string) domain.Actor {
 		a := domain.Actor{User: id[domain.UserID](digit), Name: "Staf " + digit, Roles: []domain.Role{role}, Unit: unit}
 		w.put(table.Users, "", string(a.User), map[string]any{"id": a.User, "name": a.Name, "roles": a.Roles, "unit": unit, "password": "x"})

@@ -10,8 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/platform/access"
 )
@@ -87,13 +85,13 @@ func (p personFile) dangers(tx domain.Tx, c domain.Case, here domain.BalaiCode) 
 		file.continued, file.followedUp = p.isContinued(), review.FollowedUp
 		return file, err
 	}
-	file.readings, err = stored.Rows[danger.Reading](tx, table.DangerReadings, c.ID)
+	file.readings, err = dangerReadingsTable.Rows(tx, c.ID)
 	return file, err
 }
 
 func (d *DangerFile) read(tx domain.Tx, e episodeSigns) error {
 	sheets, err1 := watchedSheets(tx, e.of.ID)
-	entries, err2 := care.RecordsOf[danger.Entry](tx, table.Dangers, e.of.ID)
+	entries, err2 := care.RecordsOf(tx, care.DangersTable, e.of.ID)
 	e.signs, e.entries, e.sheets = signsOfSheets(sheets), entries, sheets
 	for _, r := range entries {
 		if s := r.Data.Raised; s != nil && !slices.ContainsFunc(e.signs, func(has danger.Sign) bool { return has.ID == s.ID }) {
@@ -273,7 +271,7 @@ func (f *caseTx) NotePlanned(s forms.FormInstance) error {
 		}
 	}
 	maps.Copy(stood.Signs, file.readingOf("").Signs)
-	return put(f.tx, table.DangerReadings, f.c.ID, planRow, stood)
+	return put(f.tx, dangerReadingsTable, f.c.ID, planRow, stood)
 }
 
 func isOver(c domain.Case) bool { return hasEnded(c) || c.Died != "" }

@@ -17,7 +17,7 @@ import (
 // trailTells reports whether the audit trail of a case speaks of danger.
 func (w *ward) trailTells(id domain.CaseID) (tells bool) {
 	ok(w.t, w.store.View(func(tx domain.Tx) error {
-		lines, err := stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)
+		lines, err := stored.As[domain.AuditEntry](table.Audit).Rows(tx, domain.NodeOwner)
 		for _, l := range lines {
 			tells = tells || l.Case == id && strings.Contains(l.What, "danger")
 		}

@@ -10,8 +10,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -27,7 +25,7 @@ func (s watchedSheet) isSafetyPlan() bool { return s.form.Code == forms.SafetyPl
 
 // watchedSheets decodes only the sections that matter, because it runs for every open case when a node starts.
 func watchedSheets(tx domain.Tx, id domain.CaseID) (list []watchedSheet, err error) {
-	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
+	sheets, err := forms.FormSheetsTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +41,7 @@ func watchedSheets(tx domain.Tx, id domain.CaseID) (list []watchedSheet, err err
 			return nil, err
 		}
 		prefix := string(s.ID) + "."
-		err := tx.Each(table.FormAnswers, string(id), prefix, func(row string, decode func(any) error) (bool, error) {
+		err := forms.FormAnswersTable.Scan(tx, id, prefix, func(row string, decode func(*forms.SavedSection) error) (bool, error) {
 			rest, ours := strings.CutPrefix(row, prefix)
 			if section, _, _ := strings.Cut(rest, "."); !ours || s.rules[section] == nil && !s.isSafetyPlan() {
 				return ours, nil

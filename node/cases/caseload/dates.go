@@ -8,7 +8,6 @@ import (
 	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 const ofDay = "day"
@@ -117,7 +116,7 @@ func (cs *Cases) Redate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 
 // redateEnding corrects the bed and the record of a case that ended on another day.
 func (f *caseTx) redateEnding(was, day domain.Day) error {
-	stays, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	stays, err := care.RecordsOf(f.tx, care.StaysTable, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -127,18 +126,18 @@ func (f *caseTx) redateEnding(was, day domain.Day) error {
 			if err := checkNights(f.tx, r, "day"); err != nil && day > was {
 				return err
 			}
-			if err := put(f.tx, table.Stays, f.c.ID, string(r.ID), r); err != nil {
+			if err := put(f.tx, care.StaysTable, f.c.ID, string(r.ID), r); err != nil {
 				return err
 			}
 		}
 	}
-	ends, err := records[care.Discharge](f.tx, table.Discharges, f.c.ID)
+	ends, err := care.RecordsOf(f.tx, care.DischargesTable, f.c.ID)
 	if err != nil || len(ends) == 0 {
 		return err
 	}
 	last := ends[len(ends)-1]
 	last.Data.Day = day
-	return put(f.tx, table.Discharges, f.c.ID, string(last.ID), last)
+	return put(f.tx, care.DischargesTable, f.c.ID, string(last.ID), last)
 }
 
 // stepRow is a row of table.Steps.

@@ -27,6 +27,8 @@ type deathRow struct {
 	First time.Time        `json:"first,omitzero"` // when that day was recorded before Noted, here or at another balai
 }
 
+var deathsTable = stored.Table[deathRow]{Name: table.Deaths}
+
 // A DeathReport says that the person of a case has died.
 type DeathReport struct {
 	Day  domain.Day `json:"day" doc:"On which the person died"`
@@ -113,7 +115,7 @@ func (f *caseTx) noteDeath(day domain.Day, noted time.Time) error {
 	if earlier.Day == day {
 		row.First = earlier.Written
 	}
-	if err := put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), row); err != nil || f.c.Died == day {
+	if err := put(f.tx, deathsTable, f.c.ID, string(f.c.ID), row); err != nil || f.c.Died == day {
 		return err
 	}
 	if f.c.Died != "" { // only the day is corrected, which ends nothing more

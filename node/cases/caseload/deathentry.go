@@ -4,8 +4,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A DeathEntry says when a death was first recorded. A death has only a day, so this time decides which doses of
@@ -46,10 +44,10 @@ func (f *caseTx) takeDeathEntry(told DeathEntry) error {
 	if told.Day != f.c.Died || !told.isPlausible() {
 		return nil
 	}
-	row, err := stored.Row[deathRow](f.tx, table.Deaths, f.c.ID, f.c.ID)
+	row, err := deathsTable.Row(f.tx, f.c.ID, f.c.ID)
 	if err != nil || !told.Written.Before(row.firstWritten()) {
 		return err
 	}
 	row.First = told.Written
-	return put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), row)
+	return put(f.tx, deathsTable, f.c.ID, string(f.c.ID), row)
 }

@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/cases/caseload/internal/dependants"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // StayBehind returns the relatives who are in the care of this balai, as far as by may read their
@@ -26,7 +24,7 @@ func (f *caseTx) dependants() dependants.Notifier {
 }
 
 func relationsOn(tx domain.Tx, id domain.CaseID, day domain.Day) (list []dependants.Relation, _ error) {
-	rows, err := stored.Rows[Relation](tx, table.Relations, id)
+	rows, err := RelationsTable.Rows(tx, id)
 	for _, r := range rows {
 		list = append(list, dependants.Relation{Other: r.Other, Kind: r.Kind, Holds: r.holdsOn(day)})
 	}

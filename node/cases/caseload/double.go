@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A Match is a case that may be of the same person as another, with the codes of
@@ -223,14 +222,14 @@ func (cs *Cases) likelyDoubles(tx domain.Tx, c domain.Case) ([]Match, error) {
 // the other was opened here later: a restore may have lost the first, so that nobody was warned and a client's repeated
 // request opened it again.
 func likelyDouble(tx domain.Tx, c domain.Case, m Match, here domain.BalaiCode) (other domain.Case, likely bool, _ error) {
-	other, err := stored.Row[domain.Case](tx, table.Cases, m.Case, m.Case)
+	other, err := domain.CasesTable.Row(tx, m.Case, m.Case)
 	if err != nil || other.ID == "" || m.Strong { // no id: erased since
 		return other, other.ID != "", err
 	}
 	if other.From != "" || other.ID == c.ID {
 		return other, false, nil
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	leftHere := func(s domain.HistoryEntry) bool { return s.What == domain.Came && s.Other == here }
 	isOlder := func(s domain.HistoryEntry) bool { return !s.At.After(other.Opened) }
 	if err != nil || !slices.ContainsFunc(steps, leftHere) || !slices.ContainsFunc(steps, isOlder) {
@@ -285,7 +284,6 @@ func (cs *Cases) Judge(ctx context.Context, by domain.Actor, id, other domain.Ca
 		if second.Person == f.c.Person {
 			return domain.Conflict.Because("both cases are of one person record already")
 		}
-		f.tx.After(func() { cs.taskIndex.Changed(id); cs.taskIndex.Changed(other) }) // it may have been due
 		if out, err = f.judge(second, j); err != nil {
 			return err
 		}
@@ -301,7 +299,7 @@ func (cs *Cases) Judge(ctx context.Context, by domain.Actor, id, other domain.Ca
 
 // judge stores a verdict under the case and under the other one.
 func (f *caseTx) judge(other domain.Case, j domain.Judgement) (d domain.PairDecision, err error) {
-	if _, err := f.tx.Get(table.Decisions, string(f.c.ID), string(other.ID), &d); err != nil {
+	if _, err := domain.DecisionsTable.Get(f.tx, f.c.ID, other.ID, &d); err != nil {
 		return d, fmt.Errorf("read a decision: %w", err)
 	}
 	a, b := f.c, other
@@ -310,10 +308,10 @@ func (f *caseTx) judge(other domain.Case, j domain.Judgement) (d domain.PairDeci
 	}
 	d.Cases, d.Persons = [2]domain.CaseID{a.ID, b.ID}, [2]domain.PersonID{a.Person, b.Person}
 	d = d.Judged(j)
-	if err := put(f.tx, table.Decisions, a.ID, string(b.ID), d); err != nil {
+	if err := put(f.tx, domain.DecisionsTable, a.ID, string(b.ID), d); err != nil {
 		return d, err
 	}
-	return d, put(f.tx, table.Decisions, b.ID, string(a.ID), d)
+	return d, put(f.tx, domain.DecisionsTable, b.ID, string(a.ID), d)
 }
 
 // relatedCards returns the cards of all other cases of the person of c: those of the

@@ -88,7 +88,7 @@ func (s rowStamp) entry(row revocation.RowRef) FileEntry {
 // A nil function does the plain thing, so a new table of records needs no entryKind.
 type entryKind struct {
 	title   string // in Indonesian
-	list    func(*caseTx, table.Name) ([]FileEntry, error)
+	list    func(*caseTx) ([]FileEntry, error)
 	takeOut func(r *removal, key string) error
 	putBack func(*caseTx, heldRow) error
 }
@@ -145,14 +145,14 @@ func EntryTables() (names []table.Name) {
 }
 
 // entriesOf lists the rows of a table for which describe returns true.
-func entriesOf[T any](f *caseTx, t table.Name, describe func(T, *FileEntry) bool) (list []FileEntry, err error) {
-	err = stored.Each(f.tx, t, f.c.ID, "", func(id string, text json.RawMessage) error {
+func entriesOf[T any](f *caseTx, t stored.Table[T], describe func(T, *FileEntry) bool) (list []FileEntry, err error) {
+	err = stored.JSON(t.Name).Each(f.tx, f.c.ID, "", func(id string, text json.RawMessage) error {
 		var row T
 		var stamp rowStamp
 		if err := errors.Join(json.Unmarshal(text, &row), json.Unmarshal(text, &stamp)); err != nil {
 			return err
 		}
-		entry := stamp.entry(revocation.RefOf(t, id))
+		entry := stamp.entry(revocation.RefOf(t.Name, id))
 		if describe(row, &entry) {
 			list = append(list, entry)
 		}
@@ -163,7 +163,7 @@ func entriesOf[T any](f *caseTx, t table.Name, describe func(T, *FileEntry) bool
 
 func (f *caseTx) listEntries(t table.Name) ([]FileEntry, error) {
 	if list := entryKindOf(t).list; list != nil {
-		return list(f, t)
+		return list(f)
 	}
 	return recordEntries(f, t)
 }

@@ -22,10 +22,10 @@ import (
 // This file says for each table what staff see as one entry, and who may see it.
 
 func (f *caseTx) ownPerson() (domain.Person, error) {
-	return stored.Row[domain.Person](f.tx, table.Persons, f.c.ID, f.c.Person)
+	return domain.PersonsTable.Row(f.tx, f.c.ID, f.c.Person)
 }
 
-func claimEntries(f *caseTx, _ table.Name) (list []FileEntry, _ error) {
+func claimEntries(f *caseTx) (list []FileEntry, _ error) {
 	own, err := f.ownPerson()
 	for _, c := range own.Claims {
 		e := rowStamp{At: c.At, By: c.By, Balai: c.Balai}.entry(revocation.RefOfClaim(c))
@@ -36,33 +36,33 @@ func claimEntries(f *caseTx, _ table.Name) (list []FileEntry, _ error) {
 }
 
 // noteEntries gives each version of a note its earlier versions.
-func noteEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	notes, err := stored.Rows[domain.Note](f.tx, t, f.c.ID)
+func noteEntries(f *caseTx) ([]FileEntry, error) {
+	notes, err := domain.NotesTable.Rows(f.tx, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
 	corrected := domain.Corrections(notes)
-	return entriesOf(f, t, func(n domain.Note, e *FileEntry) bool {
+	return entriesOf(f, domain.NotesTable, func(n domain.Note, e *FileEntry) bool {
 		e.Text, e.Movable, e.visibility.Specific = n.Text, corrected[n.ID] == "", n.Confidential
 		if n.Kind == incidentNote {
 			e.Of = table.CareIncidents
 		}
 		for _, id := range earlierVersions(notes, n) {
-			e.rows = append(e.rows, revocation.RefOf(t, string(id)))
+			e.rows = append(e.rows, revocation.RefOf(table.Notes, string(id)))
 		}
 		return e.Movable || n.Text != omittedVersion
 	})
 }
 
-func documentEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	return entriesOf(f, t, func(d domain.Document, e *FileEntry) bool {
+func documentEntries(f *caseTx) ([]FileEntry, error) {
+	return entriesOf(f, domain.DocumentsTable, func(d domain.Document, e *FileEntry) bool {
 		e.Text, e.Movable = d.Title, !lostdocs.IsLost(d)
 		return true
 	})
 }
 
-func consentEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	return entriesOf(f, t, func(c domain.Consent, e *FileEntry) bool {
+func consentEntries(f *caseTx) ([]FileEntry, error) {
+	return entriesOf(f, domain.ConsentsTable, func(c domain.Consent, e *FileEntry) bool {
 		e.Text = joinFilled(", ", c.Purpose, string(c.Recipient))
 		if c.Refused {
 			e.Change = ChangeRefusal
@@ -72,29 +72,29 @@ func consentEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 }
 
 // stepEntries are the words of the history. The newest line about the alert is left out, because programs read it.
-func stepEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	steps, err := stored.Rows[domain.HistoryEntry](f.tx, t, f.c.ID)
+func stepEntries(f *caseTx) ([]FileEntry, error) {
+	steps, err := domain.StepsTable.Rows(f.tx, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
 	_, alertAt, _ := alertInWords(steps)
-	return entriesOf(f, t, func(s domain.HistoryEntry, e *FileEntry) bool {
+	return entriesOf(f, domain.StepsTable, func(s domain.HistoryEntry, e *FileEntry) bool {
 		e.Text = s.Words
 		setsAlert := strings.HasPrefix(s.Words, alertLead) && s.At.Equal(alertAt)
 		return s.Words != "" && s.What != domain.FormSigned && !setsAlert && !tellsOfRetraction(s)
 	})
 }
 
-func letterEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	return entriesOf(f, t, func(l letter.Letter, e *FileEntry) bool {
+func letterEntries(f *caseTx) ([]FileEntry, error) {
+	return entriesOf(f, letter.LettersTable, func(l letter.Letter, e *FileEntry) bool {
 		e.Text = joinFilled(", ", l.Subject, l.Number)
 		return !isRetractedLetter(l)
 	})
 }
 
 // answerEntries has one entry for each section, with all its versions: a save repeats the answers of the one before.
-func answerEntries(f *caseTx, t table.Name) (list []FileEntry, _ error) {
-	answers, err := stored.Rows[forms.SavedSection](f.tx, t, f.c.ID)
+func answerEntries(f *caseTx) (list []FileEntry, _ error) {
+	answers, err := forms.FormAnswersTable.Rows(f.tx, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func answerEntries(f *caseTx, t table.Name) (list []FileEntry, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		row := revocation.RefOf(t, a.RowID())
+		row := revocation.RefOf(table.FormAnswers, a.RowID())
 		if i == 0 || answers[i-1].Sheet != a.Sheet || answers[i-1].Section != a.Section {
 			list = append(list, rowStamp{At: a.At, By: a.By, Balai: a.Balai, Handoff: sheet.Handoff}.entry(row))
 		}
@@ -123,9 +123,9 @@ func (e *FileEntry) include(form forms.Classified, section forms.Section, a form
 	}
 }
 
-func sheetEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	answers, failed := stored.Rows[forms.SavedSection](f.tx, table.FormAnswers, f.c.ID)
-	list, err := entriesOf(f, t, func(s forms.FormInstance, e *FileEntry) bool {
+func sheetEntries(f *caseTx) ([]FileEntry, error) {
+	answers, failed := forms.FormAnswersTable.Rows(f.tx, f.c.ID)
+	list, err := entriesOf(f, forms.FormSheetsTable, func(s forms.FormInstance, e *FileEntry) bool {
 		form, err := forms.ClassifiedOfCase(f.tx, f.c.ID, s.Form)
 		failed = cmp.Or(failed, err)
 		e.Text = form.Title.ID
@@ -141,10 +141,10 @@ func sheetEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 }
 
 // medicineEntries gives each step of a medicine its later steps, which repeat it.
-func medicineEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	steps, err1 := records[care.Medicine](f.tx, t, f.c.ID)
-	rounds, err2 := records[care.Round](f.tx, table.Rounds, f.c.ID)
-	list, err3 := entriesOf(f, t, func(r care.Record[care.Medicine], e *FileEntry) bool {
+func medicineEntries(f *caseTx) ([]FileEntry, error) {
+	steps, err1 := care.RecordsOf(f.tx, care.MedicinesTable, f.c.ID)
+	rounds, err2 := care.RecordsOf(f.tx, care.RoundsTable, f.c.ID)
+	list, err3 := entriesOf(f, care.MedicinesTable, func(r care.Record[care.Medicine], e *FileEntry) bool {
 		e.Text, e.Medicine = r.Data.InWords(), new(r.Data)
 		e.Medicine.Prescription = r.Data.Decoded()
 		e.visibility.needs(groupsOfMedicine(steps, r.Data.Line)...)
@@ -155,7 +155,7 @@ func medicineEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 		for _, next := range steps {
 			isLater := next.Data.Line == r.Data.Line && next.Data.Step > r.Data.Step
 			if isLater && e.takesAlong(next.Balai, f.cfg.Balai) {
-				e.rows = append(e.rows, revocation.RefOf(t, string(next.ID)))
+				e.rows = append(e.rows, revocation.RefOf(table.Medicines, string(next.ID)))
 				e.hasOthers = e.hasOthers || next.By != r.By
 			}
 		}
@@ -173,9 +173,9 @@ func groupsOfMedicine(steps []care.Record[care.Medicine], line care.ID) (groups 
 	return groups
 }
 
-func roundEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	steps, err1 := records[care.Medicine](f.tx, table.Medicines, f.c.ID)
-	list, err2 := entriesOf(f, t, func(r care.Record[care.Round], e *FileEntry) bool {
+func roundEntries(f *caseTx) ([]FileEntry, error) {
+	steps, err1 := care.RecordsOf(f.tx, care.MedicinesTable, f.c.ID)
+	list, err2 := entriesOf(f, care.RoundsTable, func(r care.Record[care.Round], e *FileEntry) bool {
 		e.Text = strconv.Itoa(len(r.Data.Doses)) + " dosis, " + r.Data.InWords() // the count survives the cut to an excerpt
 		for _, dose := range r.Data.Doses {
 			e.Doses = append(e.Doses, EntryDose{Day: r.Data.Day, Dose: dose.Decoded()})
@@ -187,11 +187,11 @@ func roundEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 }
 
 // circleEntries names people as the case's page does, which keeps a reporter unnamed.
-func circleEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	rows, err1 := records[care.RelatedPerson](f.tx, t, f.c.ID)
+func circleEntries(f *caseTx) ([]FileEntry, error) {
+	rows, err1 := care.RecordsOf(f.tx, care.CircleTable, f.c.ID)
 	intake, err2 := intakePeopleOf(f.tx, f.c, domain.Indonesian, seesAll)
 	circle := Circle{People: intake.with(f.c, rows)}
-	list, err3 := entriesOf(f, t, func(r care.Record[care.RelatedPerson], e *FileEntry) bool {
+	list, err3 := entriesOf(f, care.CircleTable, func(r care.Record[care.RelatedPerson], e *FileEntry) bool {
 		shown, _ := circle.find(r.ID)
 		e.Text, e.visibility.Specific = shown.Name, true
 		return true
@@ -267,4 +267,23 @@ func textsAt(row json.RawMessage, paths ...string) (texts []string) {
 		}
 	}
 	return texts
+}
+
+// valuesAt returns what decoded JSON has at a path, through all lists on the way.
+func valuesAt(v any, path string) (all []any) {
+	switch v := v.(type) {
+	case nil:
+	case []any:
+		for _, item := range v {
+			all = append(all, valuesAt(item, path)...)
+		}
+	default:
+		if path == "" {
+			return []any{v}
+		}
+		object, _ := v.(map[string]any)
+		first, rest, _ := strings.Cut(path, ".")
+		return valuesAt(object[first], rest)
+	}
+	return all
 }

@@ -6,7 +6,6 @@ import (
 	"sort"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // newPerson is the row of a case that has no other episode yet.
@@ -18,7 +17,7 @@ func (f *caseTx) newPerson(id domain.PersonID, claims []domain.IdentityDetail) d
 // putPerson writes the row of the person that lies under the case.
 func (f *caseTx) putPerson(own domain.Person) error {
 	f.own = &own
-	return put(f.tx, table.Persons, f.c.ID, string(own.ID), f.own)
+	return put(f.tx, domain.PersonsTable, f.c.ID, string(own.ID), *f.own)
 }
 
 // putEpisode writes the row of a new case, and lists the case in the rows of the earlier ones.
@@ -35,7 +34,7 @@ func (f *caseTx) putEpisode(own domain.Person, earlier domain.Episodes) error {
 	own.Cases = slices.Insert(own.Cases, place, f.c.ID)
 	for _, e := range earlier {
 		e.Own.Cases = own.Cases
-		if err := put(f.tx, table.Persons, e.Case.ID, string(own.ID), e.Own); err != nil {
+		if err := put(f.tx, domain.PersonsTable, e.Case.ID, string(own.ID), e.Own); err != nil {
 			return err
 		}
 	}
@@ -54,7 +53,7 @@ func (f *caseTx) episodes() (domain.Episodes, error) {
 // addClaims writes claims down with the case.
 func (f *caseTx) addClaims(claims []domain.IdentityDetail) error {
 	var own domain.Person
-	if found, err := f.tx.Get(table.Persons, string(f.c.ID), string(f.c.Person), &own); err != nil || !found {
+	if found, err := domain.PersonsTable.Get(f.tx, f.c.ID, f.c.Person, &own); err != nil || !found {
 		return errors.Join(errors.New("the person of a case cannot be read"), err)
 	}
 	own.Claims = append(own.Claims, claims...)

@@ -22,6 +22,7 @@ import (
 	"serasi/node/domain/domaintest"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/feature"
+	"serasi/node/tests/tasktest"
 )
 
 // authorizer is a permission table in one function.
@@ -314,8 +315,8 @@ func newDesk(t failer, code domain.BalaiCode, zone *time.Location) *desk {
 		t.Fatalf("Rebuild: %v", err)
 	}
 	d.Cases = cs
-	d.taskIndex = tasklist.Over(cs)
-	d.store.Wrote = d.taskIndex.Wrote
+	d.taskIndex = tasktest.IndexOver(cs)
+	d.store.KeepHistory()
 	return d
 }
 

@@ -47,9 +47,11 @@ type LinkRow struct {
 	Withheld    bool             `json:"withheld,omitempty"`    // that balai has refused
 }
 
+var FamilyLinksTable = stored.Table[LinkRow]{Name: table.FamilyLinks}
+
 // Put stores r under a case or a handoff.
 func (r LinkRow) Put(tx domain.Tx, owner string) error {
-	return tx.Put(table.FamilyLinks, owner, r.Expects, r)
+	return FamilyLinksTable.Put(tx, owner, r.Expects, r)
 }
 
 // WithoutCarer returns r with nothing that points to the relative.
@@ -78,7 +80,7 @@ func linkBetween(own, other domain.Case) LinkRow {
 // linkToKin returns the link from c to a relative here, with what is stored of it.
 func linkToKin(tx domain.Tx, c domain.Case, k Kin) (LinkRow, error) {
 	link := linkBetween(c, k.Case)
-	if _, err := tx.Get(table.FamilyLinks, string(c.ID), link.Expects, &link); err != nil {
+	if _, err := FamilyLinksTable.Get(tx, c.ID, link.Expects, &link); err != nil {
 		return link, err
 	}
 	link.Other, link.Relations = k.Case.ID, nil
@@ -90,7 +92,7 @@ func linkToKin(tx domain.Tx, c domain.Case, k Kin) (LinkRow, error) {
 }
 
 func areRelated(tx domain.Tx, id, other domain.CaseID) (bool, error) {
-	rows, err := stored.WithPrefix[Relation](tx, table.Relations, string(id), string(other))
+	rows, err := RelationsTable.WithPrefix(tx, string(id), string(other))
 	return len(rows) > 0, err
 }
 
@@ -120,7 +122,7 @@ func FamilyLinksOf(tx domain.Tx, id domain.CaseID, here domain.BalaiCode, now ti
 		}
 		links = append(links, link.FamilyLink)
 	}
-	brought, err := stored.Rows[LinkRow](tx, table.FamilyLinks, id)
+	brought, err := FamilyLinksTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -197,7 +199,7 @@ func ReplaceOfferedLinks(tx domain.Tx, handoffKey, handle string, links []Family
 
 // takeLinks removes and returns the links under a key.
 func takeLinks(tx domain.Tx, owner string) ([]LinkRow, error) {
-	rows, err := stored.Rows[LinkRow](tx, table.FamilyLinks, domain.CaseID(owner))
+	rows, err := FamilyLinksTable.Rows(tx, domain.CaseID(owner))
 	if err != nil {
 		return nil, err
 	}
@@ -221,7 +223,7 @@ func AdoptFamilyLinks(tx domain.Tx, handoffKey string, id domain.CaseID) error {
 		return err
 	}
 	expecting := map[string][]domain.CaseID{}
-	err = tx.All(table.FamilyLinks, func(owner, proof string, _ func(any) error) (bool, error) {
+	err = stored.AllIDs(tx, table.FamilyLinks, func(owner, proof string) (bool, error) {
 		if slices.ContainsFunc(links, func(l LinkRow) bool { return l.Proof == proof }) {
 			expecting[proof] = append(expecting[proof], domain.CaseID(owner))
 		}
@@ -250,7 +252,7 @@ func joinHalves(tx domain.Tx, c domain.Case, link LinkRow, otherID domain.CaseID
 	if err != nil || other.ID == c.ID || !isResponsible(other) && other.State != domain.Closed {
 		return err
 	}
-	theirs, err := stored.Row[LinkRow](tx, table.FamilyLinks, otherID, link.Proof)
+	theirs, err := FamilyLinksTable.Row(tx, otherID, link.Proof)
 	if err != nil || linkProof(theirs.Key, other.Handle) != link.Expects {
 		return err
 	}

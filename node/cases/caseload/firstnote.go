@@ -1,9 +1,6 @@
 package caseload
 
-import (
-	"serasi/node/domain"
-	"serasi/node/domain/data/table"
-)
+import "serasi/node/domain"
 
 // AddFirstNote files what was said before a case existed. Call it inside RegisterWith.
 func (cs *Cases) AddFirstNote(tx domain.Tx, c domain.Case, text string) error {
@@ -21,5 +18,5 @@ func (cs *Cases) AddFirstNote(tx domain.Tx, c domain.Case, text string) error {
 	if err := domain.JoinFieldErrors(n.Check()...); err != nil {
 		return err
 	}
-	return put(tx, table.Notes, c.ID, string(n.ID), n)
+	return put(tx, domain.NotesTable, c.ID, string(n.ID), n)
 }

@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/domain/revocation"
 )
@@ -62,7 +60,7 @@ func (b *Bundle) addInherited(p personFile) error {
 // WithProtectionEntry returns a with one more entry.
 func (a Addenda) WithProtectionEntry(r care.Record[care.ProtectionEntry]) (Addenda, error) {
 	with := Bundle{Care: a.Care}
-	err := addRecord(&with, table.Protections, r)
+	err := addRecord(&with, care.ProtectionsTable, r)
 	a.Care = with.Care
 	return a, err
 }
@@ -99,7 +97,7 @@ func copyOf(tx domain.Tx, c domain.Case) (referral.Copy, error) {
 	if c.From == "" || c.Handoff == "" {
 		return referral.Copy{}, nil
 	}
-	h, err := stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, c.Handoff)
+	h, err := referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, c.Handoff)
 	if c.State == domain.Arriving && h.AfterLapse == referral.LapseReplaced { // the file of the new transfer has not come
 		phone := h.Sender.Outage.Phone
 		return referral.Copy{State: referral.CopyIncomplete, From: h.From, Cause: referral.CauseEntriesPending, Phone: phone}, err
@@ -107,7 +105,7 @@ func copyOf(tx domain.Tx, c domain.Case) (referral.Copy, error) {
 	if err != nil || c.State != domain.OnOffer {
 		return h.CopyStatus(), err
 	}
-	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, c.ID)
+	links, err := CaseHandoffsTable.Rows(tx, c.ID)
 	if err != nil {
 		return referral.Copy{}, err
 	}
@@ -120,7 +118,7 @@ func copyOf(tx domain.Tx, c domain.Case) (referral.Copy, error) {
 	if brought.Handoff == "" {
 		return referral.Copy{}, nil
 	}
-	h, err = stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, brought.Handoff)
+	h, err = referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, brought.Handoff)
 	return h.CopyStatus(), err
 }
 
@@ -130,7 +128,7 @@ func confidentialityFollows(tx domain.Tx, c domain.Case, p domain.Patch) (bool, 
 	if c.State != domain.OnOffer && c.State != domain.Arriving || !p.OnlyConfidentiality() || p.Loosens(c) {
 		return false, nil
 	}
-	h, err := stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, c.Handoff)
+	h, err := referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, c.Handoff)
 	return ConfidentialityFollowsAt(h.Stage) || h.CareContinues(), err
 }
 

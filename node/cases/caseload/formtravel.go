@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
@@ -14,10 +13,10 @@ import (
 func filledForms(tx domain.Tx, id domain.CaseID) (forms.FilledForms, error) {
 	var out forms.FilledForms
 	var err error
-	if out.Sheets, err = stored.Rows[forms.FormInstance](tx, table.FormSheets, id); err != nil {
+	if out.Sheets, err = forms.FormSheetsTable.Rows(tx, id); err != nil {
 		return out, err
 	}
-	if out.Answers, err = stored.Rows[forms.SavedSection](tx, table.FormAnswers, id); err != nil {
+	if out.Answers, err = forms.FormAnswersTable.Rows(tx, id); err != nil {
 		return out, err
 	}
 	for _, s := range out.Sheets {
@@ -59,7 +58,7 @@ func (m *merger) filled(in forms.FilledForms) error {
 		if _, known := forms.BuiltInByRef(f.Ref()); known || f.Balai == m.cfg.Balai {
 			continue // this node has those of its program, and its own
 		}
-		if err := m.addIfMissing(table.FormsThere, string(f.Ref()), f); err != nil {
+		if err := m.addIfMissing(forms.FormsThereTable, string(f.Ref()), f); err != nil {
 			return err
 		}
 	}
@@ -74,7 +73,7 @@ func (m *merger) filled(in forms.FilledForms) error {
 		if err := indexSenderNumbers(m.tx, a); err != nil {
 			return err
 		}
-		if err := m.addIfMissing(table.FormAnswers, a.RowID(), a); err != nil {
+		if err := m.addIfMissing(forms.FormAnswersTable, a.RowID(), a); err != nil {
 			return err
 		}
 	}
@@ -91,17 +90,17 @@ func (m *merger) sheet(s forms.FormInstance) error {
 		s.Signatures[i].Balai = m.origin(s.Signatures[i].Balai)
 	}
 	var have forms.FormInstance
-	found, err := m.tx.Get(table.FormSheets, string(m.c.ID), string(s.ID), &have)
+	found, err := forms.FormSheetsTable.Get(m.tx, m.c.ID, s.ID, &have)
 	if err != nil {
 		return err
 	}
 	if !found {
-		return m.addIfMissing(table.FormSheets, string(s.ID), s)
+		return m.addIfMissing(forms.FormSheetsTable, string(s.ID), s)
 	}
 	if len(s.Signatures) <= len(have.Signatures) || !have.Ended().IsZero() {
 		return nil
 	}
 	have.Signatures = append(slices.Clone(have.Signatures), s.Signatures[len(have.Signatures):]...)
 	m.added = true
-	return put(m.tx, table.FormSheets, m.c.ID, string(have.ID), have)
+	return put(m.tx, forms.FormSheetsTable, m.c.ID, string(have.ID), have)
 }

@@ -36,13 +36,13 @@ func (cs *Cases) Frame(ctx context.Context, by domain.Actor, id domain.CaseID) (
 		if f.Bed, err = cs.bedInWords(tx, id); err != nil {
 			return err
 		}
-		if f.Members, err = records[care.HouseholdMember](tx, table.Members, id); err != nil {
+		if f.Members, err = care.RecordsOf(tx, care.MembersTable, id); err != nil {
 			return err
 		}
 		if _, f.ConsentWithdrawn, err = lastWithdrawn(tx, c); err != nil {
 			return err
 		}
-		consents, err := stored.Rows[domain.Consent](tx, table.Consents, id)
+		consents, err := domain.ConsentsTable.Rows(tx, id)
 		if err != nil {
 			return err
 		}
@@ -85,7 +85,7 @@ func (cs *Cases) counts(tx domain.Tx, by domain.Actor, c domain.Case) (n Counts,
 
 // bedInWords is "" for somebody who does not live at this balai.
 func (cs *Cases) bedInWords(tx domain.Tx, id domain.CaseID) (string, error) {
-	stays, err := records[care.Stay](tx, table.Stays, id)
+	stays, err := care.RecordsOf(tx, care.StaysTable, id)
 	if err != nil {
 		return "", err
 	}

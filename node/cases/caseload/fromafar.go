@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // What another balai that had the case has told, in whichever state the case is here. The caller has made
@@ -21,7 +19,7 @@ func (cs *Cases) TakeWithdrawal(
 	if err != nil {
 		return c, err
 	}
-	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); !found || c.Refused {
+	if found, err := domain.ConsentsTable.Get(tx, id, consent, &c); !found || c.Refused {
 		return c, err
 	}
 	switch {
@@ -85,7 +83,7 @@ func (cs *Cases) TakeBackToldDeath(tx domain.Tx, id domain.CaseID, from domain.B
 	if err != nil {
 		return err
 	}
-	row, err := stored.Row[deathRow](tx, table.Deaths, id, id)
+	row, err := deathsTable.Row(tx, id, id)
 	if err != nil {
 		return err
 	}
@@ -118,5 +116,5 @@ func (f *caseTx) takeDeath(day domain.Day, from domain.BalaiCode) error {
 	if err := f.recordAsNode(ofDeath); err != nil {
 		return err
 	}
-	return put(f.tx, table.Deaths, f.c.ID, string(f.c.ID), deathRow{Noted: f.now, From: from})
+	return put(f.tx, deathsTable, f.c.ID, string(f.c.ID), deathRow{Noted: f.now, From: from})
 }

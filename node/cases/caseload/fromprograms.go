@@ -1,9 +1,6 @@
 package caseload
 
-import (
-	"serasi/node/domain"
-	"serasi/node/domain/data/table"
-)
+import "serasi/node/domain"
 
 // AddOutsideOutcome files what an office itself has answered. The caller has checked the right to do so, and
 // writes the audit line.
@@ -34,7 +31,7 @@ func (cs *Cases) AddSenderDocument(tx domain.Tx, d domain.Document) error {
 	if err := domain.JoinFieldErrors(d.Check()...); err != nil {
 		return err
 	}
-	if err := put(tx, table.Documents, d.Case, string(d.ID), d); err != nil {
+	if err := put(tx, domain.DocumentsTable, d.Case, string(d.ID), d); err != nil {
 		return err
 	}
 	return f.Save(true)

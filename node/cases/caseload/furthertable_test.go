@@ -10,6 +10,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -42,7 +43,7 @@ func init() {
 func (d *desk) save(t *testing.T, r care.Record[loan]) care.Record[loan] {
 	t.Helper()
 	ok(t, d.store.Update(ctx, func(tx domain.Tx) (err error) {
-		r, err = caseload.SaveRecord(d.Cases, tx, worker.User, loans, r)
+		r, err = caseload.SaveRecord(d.Cases, tx, worker.User, stored.As[care.Record[loan]](loans), r)
 		return err
 	}))
 	return r
@@ -51,7 +52,7 @@ func (d *desk) save(t *testing.T, r care.Record[loan]) care.Record[loan] {
 func (d *desk) loans(t *testing.T, id domain.CaseID) (list []care.Record[loan]) {
 	t.Helper()
 	ok(t, d.store.View(func(tx domain.Tx) (err error) {
-		list, err = care.RecordsOf[loan](tx, loans, id)
+		list, err = care.RecordsOf(tx, stored.As[care.Record[loan]](loans), id)
 		return err
 	}))
 	return list

@@ -6,10 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -124,14 +123,14 @@ func (t *transfer) handover(here domain.BalaiCode) (found domain.HistoryEntry) {
 
 // handoffRowsOf returns the rows of the transfers and referrals of a case that this balai took part in.
 func handoffRowsOf(tx domain.Tx, id domain.CaseID) ([]referral.Stored, error) {
-	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, id)
+	links, err := CaseHandoffsTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}
 	var out []referral.Stored
 	for _, l := range links {
 		var h referral.Stored
-		found, err := tx.Get(table.Handoffs, domain.NodeOwner, string(l.Handoff), &h)
+		found, err := referral.StoredHandoffsTable.Get(tx, domain.NodeOwner, l.Handoff, &h)
 		if err != nil {
 			return nil, fmt.Errorf("read a handoff of case %s: %w", id, err)
 		}
@@ -272,7 +271,7 @@ func withoutMessages(h referral.Handoff) *referral.Handoff {
 
 // stepsAndTransfers returns the entries of the steps, transfers, moves and service referrals of a case.
 func (cs *Cases) stepsAndTransfers(tx domain.Tx, id domain.CaseID) (transferHistory, error) {
-	rows, err := stored.Rows[stepRow](tx, table.Steps, id)
+	rows, err := timeline.StepsTable.Rows(tx, id)
 	if err != nil {
 		return transferHistory{}, err
 	}

@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
 )
@@ -42,7 +41,7 @@ func Household(tx domain.Tx, c domain.Case, now time.Time) ([]referral.Accompany
 }
 
 func otherMembers(tx domain.Tx, c domain.Case, day domain.Day) ([]care.HouseholdMember, error) {
-	rows, err1 := records[care.HouseholdMember](tx, table.Members, c.ID)
+	rows, err1 := care.RecordsOf(tx, care.MembersTable, c.ID)
 	p, err2 := domain.PersonOf(tx, c)
 	return care.OthersInFamily(day, p, rows, referral.MaxHousehold), cmp.Or(err1, err2)
 }

@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // The files import*.go enter and withdraw the rows of an import. They stay in this package because a case is opened,
@@ -54,14 +53,14 @@ func (f *caseTx) HasSignsOfDanger() (bool, error) {
 	return risks.HasSigns(), nil
 }
 
-// TakeFormerNumbersFromNotes gives the cases that an earlier release imported their Case.FormerNumber. It reads
-// the cases once, at the first start after an upgrade, and leaves their revision: the file says nothing new.
+// TakeFormerNumbersFromNotes gives the cases that an earlier release imported their Case.FormerNumber. It leaves
+// their revision: the file says nothing new.
 func TakeFormerNumbersFromNotes(ctx context.Context, cs *Cases) error {
 	wants := func(tx domain.Tx, c domain.Case) bool {
 		number, err := registerimport.FormerNumberInNote(tx, c)
 		return err == nil && number != "" // doctor tells of damage
 	}
-	return upgradeCasesOnce(ctx, cs.cfg.Store, "former numbers from notes", wants, func(tx domain.Tx, id domain.CaseID) error {
+	return upgradeCases(ctx, cs.cfg.Store, wants, func(tx domain.Tx, id domain.CaseID) error {
 		f, err := cs.loadCase(tx, id, "")
 		if errors.Is(err, domain.NotFound) { // erased meanwhile
 			return nil
@@ -79,6 +78,6 @@ func TakeFormerNumbersFromNotes(ctx context.Context, cs *Cases) error {
 			return err
 		}
 		f.indexAfterCommit(domain.EntryOf(f.c, p))
-		return put(tx, table.Cases, id, string(id), &f.c)
+		return put(tx, domain.CasesTable, id, string(id), f.c)
 	})
 }

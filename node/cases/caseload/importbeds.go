@@ -7,14 +7,13 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 // VacantBeds returns the beds of h that are in use and that nobody has.
 func VacantBeds(tx domain.Tx, h care.Dormitory) (vacant []care.ID, err error) {
 	for _, bed := range h.Beds {
 		var use BedUse
-		taken, err := tx.Get(table.Beds, domain.NodeOwner, string(bed.ID), &use)
+		taken, err := BedsTable.Get(tx, domain.NodeOwner, bed.ID, &use)
 		if err != nil {
 			return nil, err
 		}
@@ -28,7 +27,7 @@ func VacantBeds(tx domain.Tx, h care.Dormitory) (vacant []care.ID, err error) {
 // admitToDormitory gives an imported person the first vacant bed of a house, and returns a line for their note.
 func (f *caseTx) admitToDormitory(id care.ID) (note string, err error) {
 	var h care.Dormitory
-	if _, err := f.tx.Get(table.Houses, domain.NodeOwner, string(id), &h); err != nil {
+	if _, err := care.HousesTable.Get(f.tx, domain.NodeOwner, id, &h); err != nil {
 		return "", err
 	}
 	vacant, err := VacantBeds(f.tx, h)

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -93,7 +93,7 @@ func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, Ve
 		return f.c, VersionStamp{}, err
 	}
 	if l.Allergies != "" {
-		if err := saveRecord(f, table.Allergies, newRecord(f, allergies)); err != nil {
+		if err := saveRecord(f, care.AllergiesTable, newRecord(f, allergies)); err != nil {
 			return f.c, VersionStamp{}, err
 		}
 	}
@@ -155,7 +155,7 @@ func (f *caseTx) writeLegacyHistory(l Legacy, at time.Time) error {
 	}
 	for _, s := range steps {
 		s.ID, s.Case, s.By, s.Balai = f.cfg.NewID(), f.c.ID, f.by, f.cfg.Balai
-		if err := put(f.tx, table.Steps, f.c.ID, s.ID, s); err != nil {
+		if err := put(f.tx, timeline.StepsTable, f.c.ID, s.ID, s); err != nil {
 			return err
 		}
 	}
@@ -173,7 +173,7 @@ func (f *caseTx) writeLegacyHistory(l Legacy, at time.Time) error {
 		Text:    l.Note,
 		Version: 1,
 	}
-	return put(f.tx, table.Notes, f.c.ID, string(n.ID), n)
+	return put(f.tx, domain.NotesTable, f.c.ID, string(n.ID), n)
 }
 
 // Reasons why an entered case stays when its import is undone.
@@ -189,11 +189,11 @@ func whyKept(tx domain.Tx, c domain.Case, mark VersionStamp) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	relations, err := stored.Rows[Relation](tx, table.Relations, c.ID)
+	relations, err := RelationsTable.Rows(tx, c.ID)
 	if err != nil {
 		return "", err
 	}
-	own, err := stored.Row[domain.Person](tx, table.Persons, c.ID, c.Person)
+	own, err := domain.PersonsTable.Row(tx, c.ID, c.Person)
 	if err != nil {
 		return "", err
 	}
@@ -218,7 +218,7 @@ func whyKept(tx domain.Tx, c domain.Case, mark VersionStamp) (string, error) {
 func (cs *Cases) Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark VersionStamp) (why string, err error) {
 	tx = domain.UnguardedTx(tx) // a case that somebody has made secret since is one that was changed
 	var c domain.Case
-	found, err := tx.Get(table.Cases, string(id), string(id), &c)
+	found, err := domain.CasesTable.Get(tx, id, id, &c)
 	if err != nil || !found {
 		return "", err // erased already: there is nothing to take back
 	}
@@ -240,6 +240,5 @@ func (cs *Cases) Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark 
 			return "", fmt.Errorf("take back case %s: %w", id, err)
 		}
 	}
-	tx.After(func() { cs.taskIndex.Changed(id) })
 	return "", cs.record(tx, by, domain.Import, ofImport+" undone", c)
 }

@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -82,13 +81,12 @@ func (f *caseTx) dropAskAboutDouble(other domain.Case) error {
 	if err := casewrite.Of(f).Drop(f.c, importedTwice(other)); err != nil {
 		return err
 	}
-	f.TasksChanged(other.ID)
 	return f.tx.Delete(table.Tasks, string(other.ID), casewrite.IDAbout(other, importedTwice(f.c))) // its tasks may be closed to the user
 }
 
 // withdrawDoubles is for a case whose import is undone.
 func (f *caseTx) withdrawDoubles() error {
-	decisions, err := stored.Rows[domain.PairDecision](f.tx, table.Decisions, f.c.ID)
+	decisions, err := domain.DecisionsTable.Rows(f.tx, f.c.ID)
 	for _, d := range decisions {
 		id, _ := d.Other(f.c.Person)
 		other, err := domain.CaseOf(f.tx, id)

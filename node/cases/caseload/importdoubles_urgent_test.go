@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 )
@@ -25,7 +26,7 @@ func TestAnOrdinaryDoubleOfAConfidentialCaseIsUrgent(t *testing.T) {
 		ok(t, w.store.Update(ctx, func(tx domain.Tx) error { return w.ReportDouble(tx, w.c.ID, double.ID) }))
 
 		tasks := surely(w.taskIndex.TaskItems(ctx, lead, tasklist.TaskQuery{})).Items
-		task, found := domain.First(tasks, func(e tasklist.TaskItem) bool { return strings.Contains(e.Words, double.Number) })
+		task, found := domain.First(tasks, func(e todo.TaskItem) bool { return strings.Contains(e.Words, double.Number) })
 		equal(t, found, true)
 		equal(t, task.Urgency, want)
 	}

@@ -54,7 +54,7 @@ func (cs *Cases) EnterBeds(tx domain.Tx, h care.Dormitory) (receipt []string, er
 	}
 	dormitory.Version++
 	receipt[1] += " " + bedsDigest(dormitory, receipt[2:])
-	return receipt, registerhistory.Put(tx, table.Houses, string(dormitory.ID), dormitory, cs.now())
+	return receipt, registerhistory.Put(tx, care.HousesTable, string(dormitory.ID), dormitory, cs.now())
 }
 
 // WithdrawBeds removes beds and, with its last bed, a house that the import added. It refuses if one of the
@@ -63,14 +63,14 @@ func (cs *Cases) WithdrawBeds(tx domain.Tx, receipt []string) error {
 	id, beds := receipt[0], receipt[2:]
 	added, digest, hasDigest := strings.Cut(receipt[1], " ")
 	var dormitory care.Dormitory
-	if found, err := tx.Get(table.Houses, domain.NodeOwner, id, &dormitory); err != nil || !found {
+	if found, err := care.HousesTable.Get(tx, domain.NodeOwner, id, &dormitory); err != nil || !found {
 		return err
 	}
 	if hasDigest && digest != bedsDigest(dormitory, beds) {
 		return usedSinceImport()
 	}
 	for _, bed := range beds {
-		if taken, err := tx.Get(table.Beds, domain.NodeOwner, bed, &BedUse{}); err != nil {
+		if taken, err := BedsTable.Get(tx, domain.NodeOwner, bed, &BedUse{}); err != nil {
 			return err
 		} else if taken {
 			return usedSinceImport()
@@ -81,7 +81,7 @@ func (cs *Cases) WithdrawBeds(tx domain.Tx, receipt []string) error {
 		return tx.Delete(table.Houses, domain.NodeOwner, id)
 	}
 	dormitory.Version++
-	return put(tx, table.Houses, domain.NodeOwner, id, dormitory)
+	return put(tx, care.HousesTable, domain.NodeOwner, id, dormitory)
 }
 
 // changeForImport is writeIn for a case that may be edited. It returns the number of the case.
@@ -116,9 +116,9 @@ func (cs *Cases) EnterGoal(tx domain.Tx, by domain.Actor, id domain.CaseID, g ca
 			return err
 		}
 		if own {
-			return overwriteRecord(f, table.Plans, &draft, draft.Version, plan)
+			return overwriteRecord(f, care.PlansTable, &draft, draft.Version, plan)
 		}
-		return saveRecord(f, table.Plans, newRecord(f, plan))
+		return saveRecord(f, care.PlansTable, newRecord(f, plan))
 	})
 	return number, []string{goalDigest(g)}, err
 }
@@ -127,7 +127,7 @@ func (cs *Cases) EnterGoal(tx domain.Tx, by domain.Actor, id domain.CaseID, g ca
 func (cs *Cases) WithdrawGoal(tx domain.Tx, by domain.Actor, id domain.CaseID, receipt []string) error {
 	entered := func(g care.Goal) bool { return goalDigest(g) == receipt[0] }
 	_, err := cs.changeForImport(tx, by, domain.WriteCase, ofPlan, id, func(f *caseTx) error {
-		all, err := records[care.Plan](tx, table.Plans, id)
+		all, err := care.RecordsOf(tx, care.PlansTable, id)
 		if err != nil {
 			return err
 		}
@@ -142,7 +142,7 @@ func (cs *Cases) WithdrawGoal(tx domain.Tx, by domain.Actor, id domain.CaseID, r
 		plan.Goals = slices.DeleteFunc(slices.Clone(plan.Goals), entered)
 		if !slices.Equal(plan.Goals, approved.Goals) || plan.Conference != approved.Conference ||
 			plan.WithPerson != approved.WithPerson || plan.WithFamily != approved.WithFamily {
-			return overwriteRecord(f, table.Plans, view.Draft, view.Draft.Version, plan)
+			return overwriteRecord(f, care.PlansTable, view.Draft, view.Draft.Version, plan)
 		}
 		if err := tx.Delete(table.Plans, string(id), string(view.Draft.ID)); err != nil {
 			return err
@@ -175,7 +175,7 @@ func (cs *Cases) EnterDocument(tx domain.Tx, by domain.Actor, d domain.Document)
 		}
 		d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
 		receipt = []string{string(d.ID), fmt.Sprint(f.c.Version)}
-		if err := put(tx, table.Documents, d.Case, string(d.ID), d); err != nil {
+		if err := put(tx, domain.DocumentsTable, d.Case, string(d.ID), d); err != nil {
 			return err
 		}
 		return f.Save(true)
@@ -187,10 +187,10 @@ func (cs *Cases) EnterDocument(tx domain.Tx, by domain.Actor, d domain.Document)
 func (cs *Cases) WithdrawDocument(tx domain.Tx, by domain.Actor, id domain.CaseID, receipt []string) error {
 	_, err := cs.changeForImport(tx, by, domain.AddToCase, ofImport+" undone", id, func(f *caseTx) error {
 		var d domain.Document
-		if found, err := tx.Get(table.Documents, string(id), receipt[0], &d); err != nil || !found {
+		if found, err := domain.DocumentsTable.Get(tx, id, receipt[0], &d); err != nil || !found {
 			return err
 		}
-		letters, err := stored.Rows[letter.Letter](tx, table.Letters, id)
+		letters, err := letter.LettersTable.Rows(tx, id)
 		if err != nil {
 			return err
 		}

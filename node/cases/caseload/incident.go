@@ -178,7 +178,7 @@ func (in IncidentReport) Fears() danger.Kind {
 // putNote stores a note of the staff. An incident and an urgent note wait for somebody; a correction is the same incident.
 // The caller saves the case.
 func (f *caseTx) putNote(n domain.Note, fears danger.Kind) error {
-	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+	if err := put(f.tx, domain.NotesTable, f.c.ID, string(n.ID), n); err != nil {
 		return err
 	}
 	if n.Kind != incidentNote && fears == "" {
@@ -195,9 +195,9 @@ func (f *caseTx) putNote(n domain.Note, fears danger.Kind) error {
 func (f *caseTx) incidentWaits(id, event string, fears danger.Kind) error {
 	r := newRecord(f, danger.Entry{Reported: id})
 	r.ID, r.Handoff = care.ID(signID("reported", id)), f.transferUnderWay()
-	found, err := f.tx.Get(table.Dangers, string(f.c.ID), string(r.ID), new(struct{}))
+	found, err := stored.Has(f.tx, table.Dangers, f.c.ID, r.ID)
 	if err == nil && !found {
-		err = put(f.tx, table.Dangers, f.c.ID, string(r.ID), r)
+		err = put(f.tx, care.DangersTable, f.c.ID, string(r.ID), r)
 	}
 	if err == nil && event == deathEvent {
 		err = f.askToConfirmDeath(id)
@@ -248,9 +248,9 @@ func (cs *Cases) incidentsFor(tx domain.Tx, by domain.Actor, c domain.Case) ([]R
 	if err != nil {
 		return nil, err
 	}
-	register, err2 := records[care.Incident](tx, table.CareIncidents, c.ID)
-	entries, err3 := records[danger.Entry](tx, table.Dangers, c.ID)
-	tasks, err4 := records[care.Task](tx, table.Tasks, c.ID)
+	register, err2 := care.RecordsOf(tx, care.CareIncidentsTable, c.ID)
+	entries, err3 := care.RecordsOf(tx, care.DangersTable, c.ID)
+	tasks, err4 := care.RecordsOf(tx, care.TasksTable, c.ID)
 	reported := map[domain.NoteID]bool{}
 	for _, e := range entries {
 		reported[domain.NoteID(e.Data.Reported)] = true
@@ -358,18 +358,18 @@ func (in IncidentHandling) check(today domain.Day) error {
 
 func (f *caseTx) handle(i ReportedIncident, in IncidentHandling) error {
 	var n domain.Note
-	if _, err := f.tx.Get(table.Notes, string(f.c.ID), i.ID, &n); err != nil {
+	if _, err := domain.NotesTable.Get(f.tx, f.c.ID, i.ID, &n); err != nil {
 		return err
 	}
 	handled := danger.Handled{Incident: i.ID, Done: in.Done, Private: n.Confidential}
 	if domain.Visible(in.Next) != "" {
 		task := newRecord(f, care.Task{What: in.Next, Due: cmp.Or(in.Due, f.day(f.now).Plus(1))})
 		handled.Task, task.Handoff = string(task.ID), f.transferUnderWay()
-		if err := put(f.tx, table.Tasks, f.c.ID, string(task.ID), task); err != nil {
+		if err := put(f.tx, care.TasksTable, f.c.ID, string(task.ID), task); err != nil {
 			return err
 		}
 	}
 	r := newRecord(f, danger.Entry{Handled: &handled})
 	r.Handoff = f.transferUnderWay()
-	return saveRecord(f, table.Dangers, r)
+	return saveRecord(f, care.DangersTable, r)
 }

@@ -8,14 +8,13 @@ import (
 	"serasi/node/cases/caseload/noteindex"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 // incidentRegister is the register of incidents, for the programs that know no other.
 type incidentRegister struct{ *recordSheet[care.Incident] }
 
-func (cs *Cases) incidentSheet() incidentRegister {
-	s := newSheet(cs, table.CareIncidents, ofIncident, dated("day", func(x *care.Incident) domain.Day { return x.Day }))
+func (cs *Cases) incidentSheet() care.Sheet[care.Incident] {
+	s := newSheet(cs, care.CareIncidentsTable, ofIncident, dated("day", func(x *care.Incident) domain.Day { return x.Day }))
 	s.added = func(f *caseTx, r care.Record[care.Incident]) error {
 		return f.incidentWaits(string(r.ID), r.Data.Kind, "")
 	}
@@ -24,12 +23,12 @@ func (cs *Cases) incidentSheet() incidentRegister {
 
 // List returns the rows of the register and, in their shape, the notes of incidents that by may read; newest first.
 func (s incidentRegister) List(ctx context.Context, by domain.Actor, id domain.CaseID) ([]care.Record[care.Incident], error) {
-	return read(ctx, s.cs, by, string(s.table), id, func(r *domain.GuardedTx, c domain.Case) ([]care.Record[care.Incident], error) {
+	return read(ctx, s.cs, by, string(s.table.Name), id, func(r *domain.GuardedTx, c domain.Case) ([]care.Record[care.Incident], error) {
 		index, err := noteindex.Of(r, id)
 		if err != nil {
 			return nil, err
 		}
-		list, err1 := records[care.Incident](r, s.table, id)
+		list, err1 := care.RecordsOf(r, s.table, id)
 		notes, err2 := s.cs.notesFor(r, by, c, index, index.Where(func(n *noteindex.Outline) bool { return n.Kind == incidentNote }))
 		for _, n := range notes {
 			if n.Corrected == "" && !n.Hidden {

@@ -7,18 +7,20 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // Responsibility brings the right to finish: the balai that has a case ends the records that came
 // with it, and changes no word that another balai wrote. care.Lasting says how.
 
 // endRecord is changeRecord for a change that ends r, or the goal of a plan, whoever wrote r.
-func endRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T], version uint64, data T, goal care.ID) error {
+func endRecord[T any](
+	f *caseTx, kind ChangeKind, t stored.Table[care.Record[T]], r *care.Record[T], version uint64, data T, goal care.ID,
+) error {
 	if r.Balai == f.cfg.Balai {
 		return changeRecord(f, kind, t, r, version, data)
 	}
-	ended, onlyEnds := r.Ended(data, care.End{Balai: f.cfg.Balai, At: f.now, Goal: goal})
+	ended, onlyEnds := care.Ended(*r, data, care.End{Balai: f.cfg.Balai, At: f.now, Goal: goal})
 	switch {
 	case r.Version != version:
 		return domain.Stale(r.Data, data)
@@ -27,14 +29,14 @@ func endRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T
 	}
 	*r = ended
 	r.Handoff = cmp.Or(f.OutgoingTransfer(), r.Handoff)
-	return f.keepRecord(kind, t, r.ID, func() error { return saveRecord(f, t, *r) })
+	return f.keepRecord(kind, t.Name, r.ID, func() error { return saveRecord(f, t, *r) })
 }
 
 // changeInherited writes data for r, which another balai wrote.
 func (s *recordSheet[T]) changeInherited(f *caseTx, r *care.Record[T], version uint64, data T) error {
-	_, onlyEnds := r.Ended(data, care.End{})
+	_, onlyEnds := care.Ended(*r, data, care.End{})
 	switch {
-	case care.KindOf(s.table).FollowsCustody && !onlyEnds:
+	case care.KindOf(s.table.Name).FollowsCustody && !onlyEnds:
 		r.Balai = f.cfg.Balai
 		return updateRecord(f, s.table, r, version, data)
 	case s.current == nil:
@@ -42,7 +44,7 @@ func (s *recordSheet[T]) changeInherited(f *caseTx, r *care.Record[T], version u
 	case r.Version != version:
 		return domain.Stale(r.Data, data)
 	}
-	all, err := records[T](f.tx, s.table, f.c.ID)
+	all, err := care.RecordsOf(f.tx, s.table, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -70,7 +72,7 @@ func (f *caseTx) endStaysElsewhere() error {
 	if f.c.From == "" && !transferEnds || f.c.State != domain.Open && f.c.State != domain.Closed {
 		return nil
 	}
-	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.StaysTable, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -82,8 +84,8 @@ func (f *caseTx) endStaysElsewhere() error {
 		if r.Balai == f.cfg.Balai || r.Data.Until != "" {
 			continue
 		}
-		r, _ = r.Ended(r.Data.EndedAs(left), care.End{Balai: f.cfg.Balai, At: f.now})
-		if err := put(f.tx, table.Stays, f.c.ID, string(r.ID), r); err != nil {
+		r, _ = care.Ended(r, r.Data.EndedAs(left), care.End{Balai: f.cfg.Balai, At: f.now})
+		if err := put(f.tx, care.StaysTable, f.c.ID, string(r.ID), r); err != nil {
 			return err
 		}
 	}
@@ -101,7 +103,7 @@ func (m *merger) joinCopies(kind care.Kind, have, came care.Record[care.Checked]
 	switch {
 	case m.isBedInUse(kind, have):
 		return have, false
-	case have.Rewrites() < came.Rewrites() && m.mayChange(kind, have, came):
+	case care.Rewrites(have) < care.Rewrites(came) && m.mayChange(kind, have, came):
 		came, _ = kind.WithEnds(came, have)
 		return came, true
 	case have.Balai == m.cfg.Balai && !m.comesBack():
@@ -119,7 +121,7 @@ func (m *merger) withAuthorsEnd(have, came care.Record[care.Checked]) (_ care.Re
 	ours, isStay := have.Data.(care.Stay)
 	theirs, _ := came.Data.(care.Stay)
 	isOpenElsewhere := isStay && ours.Until == "" && have.Balai != m.cfg.Balai
-	isEndedByAuthor := theirs.Until != "" && came.Rewrites() > have.Rewrites()
+	isEndedByAuthor := theirs.Until != "" && care.Rewrites(came) > care.Rewrites(have)
 	if !isOpenElsewhere || !isEndedByAuthor || !m.comesBack() {
 		return have, false
 	}

@@ -299,7 +299,8 @@ func TestTheNextBalaiChangesNoWordOfTheOneBefore(t *testing.T) {
 		plan, err = k.EndGoal(ctx, worker, there, plan.Version, open, care.GoalResult{Outcome: outcome})
 		ok(t, err)
 	}
-	if plan.Balai != "SRK" || plan.EnderOf(open) != "MGL" || plan.EnderOf(theirs) != "SRK" || plan.Data.Goals[1].Outcome != "sebagian" {
+	if plan.Balai != "SRK" || care.EnderOf(plan, open) != "MGL" || care.EnderOf(plan, theirs) != "SRK" ||
+		plan.Data.Goals[1].Outcome != "sebagian" {
 		t.Errorf("the plan is %+v", plan)
 	}
 	_, err = k.EndGoal(ctx, worker, there, plan.Version, theirs, care.GoalResult{Outcome: "tidak"})

@@ -2,6 +2,7 @@ package caseload_test
 
 import (
 	"encoding"
+	"encoding/json"
 	"maps"
 	"os"
 	"reflect"
@@ -11,14 +12,12 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
-	"serasi/node/cases/caseload/internal/wording"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 )
 
-// dropped says what becomes of each part of a file that a node of 0.1.0 does not know, and that
-// has no wording.
+// dropped says what becomes of each part of a file that a node of 0.1.0 does not know.
 var dropped = map[string]string{
 	"documents.lost": "a lost document does not travel; a line of the history does",
 
@@ -26,8 +25,8 @@ var dropped = map[string]string{
 
 	"case.formerNumber": "the note of the import has it too",
 
-	"case.alert":     "in words",
-	"notes.corrects": "in words",
+	"case.alert":     "release 1.0 knows it",
+	"notes.corrects": "release 1.0 knows it",
 
 	"case.cleared": "would tell of a secret: the offer says that it is dropped",
 	"case.hidden":  "would tell of a secret, and is only in the copy for a balai that has lost its file",
@@ -86,12 +85,24 @@ var dropped = map[string]string{
 	"documents.sentWith": "as documents.awaited",
 }
 
+// alsoKnownTo10 are further fields that 0.1.0 lacks, and that every supported release keeps.
+const alsoKnownTo10 = `
+care.members.data.name care.members.data.role care.members.data.sex care.members.data.born care.members.data.persons
+care.members.data.need care.members.data.since care.members.data.until care.discharges.data.day care.plans.data.goals.kind
+care.plans.data.goals.sessions care.programmes.data.name care.provisions.data.workshop.measured care.provisions.data.workshop.measures
+care.provisions.data.workshop.made care.provisions.data.workshop.fitted care.provisions.data.workshop.promised
+care.provisions.data.workshop.appointment care.provisions.data.workshop.hour care.provisions.data.workshop.note
+care.provisions.data.order.balai care.provisions.data.order.state care.provisions.data.passed care.services.data.item
+care.services.data.value care.visits.data.died care.stays.data.away.leftAt care.stays.data.away.backAt care.tasks.data.at
+care.tasks.data.place filled.sheets.signatures.typedBy filled.sheets.signatures.role steps.written steps.arrived steps.clock
+steps.cancelled`
+
 func TestEveryTravellingFieldIsDecided(t *testing.T) {
 	kept, err := os.ReadFile("../../../testdata/golden/releases/df4a718.fields")
 	ok(t, err)
 	dropped := maps.Clone(dropped)
-	for _, path := range wording.Fields() {
-		dropped[path] = "in words"
+	for path := range strings.FieldsSeq(alsoKnownTo10) {
+		dropped[path] = "release 1.0 knows it"
 	}
 	known, unused := strings.Fields(string(kept)), maps.Clone(dropped)
 	for _, path := range append(fieldsOf(reflect.TypeFor[caseload.Bundle](), "file", nil), fieldsOf(reflect.TypeFor[caseload.Addenda](), "addenda", nil)...) {
@@ -104,7 +115,7 @@ func TestEveryTravellingFieldIsDecided(t *testing.T) {
 			}
 		}
 		if !decided {
-			t.Errorf("an older node drops %s: give it a wording if all readers of the case may read it, or else name it in Bundle.Dropped", path)
+			t.Errorf("an older node drops %s: see that nothing is lost silently, and say how in the list above", path)
 		}
 	}
 	if len(unused) > 0 {
@@ -168,7 +179,7 @@ func TestAnAlertOutlivesAnUpgrade(t *testing.T) {
 	c := opened(t, mgl, named("Rizal"))
 	b := offered(t, mgl, c.ID, h1, "SRK")
 	b.Case.Alert = allergy
-	b = b.InWords()
+	b.Steps = append(b.Steps, lineOfOlderRelease(b, "Harus segera diketahui: "+allergy))
 	there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
 	there = srk.apply(t, srk.takeOver(there.ID, h1, 2))
 	there.Alert = ""
@@ -188,7 +199,7 @@ func FuzzInWords(f *testing.F) {
 	f.Fuzz(func(t *testing.T, line, text string) {
 		b := caseload.Bundle{
 			Steps: []domain.HistoryEntry{{What: domain.WasEdited, Words: line}},
-			Care:  care.Care{Tasks: []care.Record[care.Task]{{Data: care.Task{What: line, Place: text}}}},
+			Care:  care.Care{More: map[table.Name]json.RawMessage{loans: surely(json.Marshal(rowsOf(loan{Book: text})))}},
 			Notes: []domain.Note{{Text: text, Corrects: domain.NoteID(strings.Repeat("1", 32))}},
 		}.InWords()
 		if again := b.InWords(); len([]rune(b.Case.Alert)) > domain.MaxValue || !reflect.DeepEqual(again, b) {
@@ -201,4 +212,19 @@ func FuzzInWords(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestTheLineThatAnOlderReleasePutsIntoACorrectionIsNotStored(t *testing.T) {
+	mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
+	c := opened(t, mgl, named("Rizal"))
+	old := surely(mgl.AddNote(ctx, worker, c.ID, domain.Note{Kind: "progress", Text: "100 mg"}))
+	surely(mgl.AddNote(ctx, worker, c.ID, domain.Note{Kind: "progress", Text: "10 mg", Corrects: old.ID}))
+	b := offered(t, mgl, c.ID, h1, "SRK").InWords()
+	isCorrection := func(n domain.Note) bool { return n.Corrects == old.ID }
+	sent := &b.Notes[slices.IndexFunc(b.Notes, isCorrection)]
+	equal(t, sent.Text, "10 mg")
+	sent.Text = "[Ralat: menggantikan catatan sebelumnya, " + string(old.ID) + "]\n10 mg"
+	there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
+	notes := srk.export(t, there.ID).Notes
+	equal(t, notes[slices.IndexFunc(notes, isCorrection)].Text, "10 mg")
 }

@@ -9,7 +9,6 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
@@ -179,7 +178,7 @@ func (f *caseTx) fitStay(r *care.Record[care.Stay]) error {
 	if err != nil || len(all) == 1 {
 		return err
 	}
-	taken, err := stored.Rows[BedUse](f.tx, table.Beds, domain.NodeOwner)
+	taken, err := BedsTable.Rows(f.tx, domain.NodeOwner)
 	housed := slices.DeleteFunc(all[1:], func(c domain.Case) bool {
 		return !slices.ContainsFunc(taken, func(b BedUse) bool { return b.Case == c.ID })
 	})

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // carerKinds are the relatives who are taken to care for a child.
@@ -32,7 +30,7 @@ func VisibleCase(tx domain.Tx, id domain.CaseID) (domain.Case, error) {
 		c, _, err := r.Seen(id)
 		return c, err
 	}
-	return stored.Row[domain.Case](tx, table.Cases, id, id)
+	return domain.CasesTable.Row(tx, id, id)
 }
 
 // KinOf returns the living relatives of the person of a case, also from the person's earlier cases.
@@ -73,7 +71,7 @@ func visibleRelations(tx domain.Tx, id domain.CaseID) ([]Relation, error) {
 	if c, err := VisibleCase(tx, id); c.ID == "" {
 		return nil, err
 	}
-	return stored.Rows[Relation](tx, table.Relations, id)
+	return RelationsTable.Rows(tx, id)
 }
 
 func addKin(list []Kin, other domain.Case, r Relation) []Kin {

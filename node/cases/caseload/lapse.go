@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -15,7 +14,7 @@ func NoteLapse(tx domain.Tx, c domain.Case, h domain.HandoffID) error {
 		return nil
 	}
 	c.Lapsed = h
-	return put(tx, table.Cases, c.ID, string(c.ID), c)
+	return put(tx, domain.CasesTable, c.ID, string(c.ID), c)
 }
 
 // NoteUnsettled sets Case.Unsettled. An empty h says that the sender no longer has to ask where the person is.
@@ -27,7 +26,7 @@ func NoteUnsettled(tx domain.Tx, c domain.Case, h domain.HandoffID, now time.Tim
 		return err
 	}
 	c.Unsettled = h
-	return put(tx, table.Cases, c.ID, string(c.ID), c)
+	return put(tx, domain.CasesTable, c.ID, string(c.ID), c)
 }
 
 // settleLink keeps the time, because the medicine chart ends the person's absence there if no move did.
@@ -35,12 +34,12 @@ func settleLink(tx domain.Tx, c domain.Case, now time.Time) error {
 	if c.Unsettled == "" {
 		return nil
 	}
-	link, err := stored.Row[HandoffLink](tx, table.CaseHandoffs, c.ID, c.Unsettled)
+	link, err := CaseHandoffsTable.Row(tx, c.ID, c.Unsettled)
 	if err != nil {
 		return err
 	}
 	link.Handoff, link.Settled = c.Unsettled, now
-	return put(tx, table.CaseHandoffs, c.ID, string(c.Unsettled), link)
+	return put(tx, CaseHandoffsTable, c.ID, string(c.Unsettled), link)
 }
 
 // settleIfEnded stops asking where somebody is whose case is closed, or has gone to another balai.
@@ -80,11 +79,11 @@ func (a Assistance) NoteBack(tx domain.Tx, h domain.HandoffID) error {
 // KeepArriving puts an arriving case under a later transfer, whose own file has not come.
 func KeepArriving(tx domain.Tx, c domain.Case, h domain.HandoffID) error {
 	link := HandoffLink{Handoff: h, Stage: linkArriving, At: c.Arrived}
-	if err := put(tx, table.CaseHandoffs, c.ID, string(h), link); err != nil {
+	if err := put(tx, CaseHandoffsTable, c.ID, string(h), link); err != nil {
 		return err
 	}
 	c.Handoff = h
-	return put(tx, table.Cases, c.ID, string(c.ID), c)
+	return put(tx, domain.CasesTable, c.ID, string(c.ID), c)
 }
 
 // isBedInUse reports whether r is the stay of somebody who sleeps here. A sender that does not know that has ended

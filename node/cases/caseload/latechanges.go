@@ -6,9 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -104,7 +103,7 @@ func changedNames(r stepRow) (names []string) {
 
 // changeNotes returns an addendum for each step by which somebody here changed fields of c.
 func changeNotes(tx domain.Tx, c domain.Case, h domain.HandoffID) (notes []domain.Note, err error) {
-	rows, err := stored.Rows[stepRow](tx, table.Steps, c.ID)
+	rows, err := timeline.StepsTable.Rows(tx, c.ID)
 	when := "sebelum balai itu tahu bahwa kasus sudah pindah"
 	if c.Lapsed != "" {
 		when = "setelah rujukan berakhir tanpa serah terima"
@@ -150,7 +149,7 @@ func withoutSteps(notes []domain.Note, steps []domain.HistoryEntry) []domain.Not
 
 // lateNotes adds the notes that follow a case, except those about edits that came with its file.
 func (m *merger) lateNotes(list []domain.Note) error {
-	steps, err := stored.Rows[domain.HistoryEntry](m.tx, table.Steps, m.c.ID)
+	steps, err := domain.StepsTable.Rows(m.tx, m.c.ID)
 	if err != nil {
 		return err
 	}
@@ -165,7 +164,7 @@ func (m *merger) keepChanges(b Bundle, h domain.HandoffID) error {
 		return err
 	}
 	for _, n := range withoutSteps(notes, b.Steps) {
-		if err := m.addIfMissing(table.Notes, string(n.ID), n); err != nil {
+		if err := m.addIfMissing(domain.NotesTable, string(n.ID), n); err != nil {
 			return err
 		}
 	}

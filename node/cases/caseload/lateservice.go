@@ -5,13 +5,11 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // checkLateService lets the sender record its own work of a day up to the handover. The record stays at this balai.
 func checkLateService(f *caseTx, x care.Service) error {
-	steps, err := stored.Rows[domain.HistoryEntry](f.tx, table.Steps, f.c.ID)
+	steps, err := domain.StepsTable.Rows(f.tx, f.c.ID)
 	if err != nil {
 		return err
 	}

@@ -188,7 +188,7 @@ func TestARefusalWhoseNameFitsNoConsentIsATask(t *testing.T) {
 		t.Errorf("an older node would not read %+v as a withdrawn consent", refusal)
 	}
 	ok(t, d.store.View(func(tx domain.Tx) error {
-		tasks, err := stored.Rows[map[string]any](tx, table.Tasks, c.ID)
+		tasks, err := stored.As[map[string]any](table.Tasks).Rows(tx, c.ID)
 		wantWords(t, fmt.Sprint(tasks), true, "menolak berbagi data")
 		return err
 	}))

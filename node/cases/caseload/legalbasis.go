@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/access"
 )
@@ -71,7 +71,7 @@ func decisionID(consent domain.ConsentID) string {
 
 // lastWithdrawn returns the consent to be served that was withdrawn last, unless another one outlasted it.
 func lastWithdrawn(tx domain.Tx, c domain.Case) (last domain.Consent, found bool, err error) {
-	consents, err := stored.Rows[domain.Consent](tx, table.Consents, c.ID)
+	consents, err := domain.ConsentsTable.Rows(tx, c.ID)
 	for _, one := range consents {
 		if isWithdrawnService(one) && one.Withdrawn.After(last.Withdrawn) {
 			last, found = one, true
@@ -99,7 +99,7 @@ func UndecidedWithdrawal(tx domain.Tx, c domain.Case) (*Withdrawal, error) {
 	if !found || err != nil {
 		return nil, err
 	}
-	decided, err := tx.Get(table.Steps, string(c.ID), decisionID(consent.ID), new(stepRow))
+	decided, err := timeline.StepsTable.Get(tx, c.ID, decisionID(consent.ID), new(stepRow))
 	if err != nil || decided && c.Basis != domain.ByConsent {
 		return nil, err
 	}
@@ -115,7 +115,7 @@ func (f *caseTx) otherBasis() (decision stepRow, found bool, err error) {
 	if !withdrawn || err != nil || f.c.Basis == domain.ByConsent {
 		return decision, false, err
 	}
-	found, err = f.tx.Get(table.Steps, string(f.c.ID), decisionID(consent.ID), &decision)
+	found, err = timeline.StepsTable.Get(f.tx, f.c.ID, decisionID(consent.ID), &decision)
 	return decision, found, err
 }
 
@@ -174,14 +174,14 @@ func (f *caseTx) writeDecision(w Withdrawal, why string) error {
 		ID: decisionID(w.Consent), Case: f.c.ID, At: f.now, By: f.by, Balai: f.cfg.Balai, Stage: f.c.Stage, What: domain.WasEdited,
 		Words: strings.TrimSpace("Persetujuan layanan ditarik. Layanan dilanjutkan atas dasar " + basisWords[f.c.Basis] + ". " + why),
 	}
-	again, err := f.tx.Get(table.Steps, string(f.c.ID), step.ID, new(stepRow))
+	again, err := timeline.StepsTable.Get(f.tx, f.c.ID, step.ID, new(stepRow))
 	if err != nil {
 		return err
 	}
 	if again { // somebody had set the basis back to consent
 		step.ID = f.cfg.NewID()
 	}
-	return put(f.tx, table.Steps, f.c.ID, step.ID, f.withChanges(step))
+	return put(f.tx, timeline.StepsTable, f.c.ID, step.ID, f.withChanges(step))
 }
 
 // Withdrawals returns those that wait for a decision, the oldest first. It needs the right to oversee the balai.

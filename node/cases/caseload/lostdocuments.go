@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/cases/caseload/lostdocs"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // LostDocuments returns the use cases on documents without content.
@@ -22,7 +20,7 @@ func recoverableDocuments(tx domain.Tx, c domain.Case) ([]domain.Document, error
 	if c.State == domain.HandedOver {
 		return nil, nil
 	}
-	all, err := stored.Rows[domain.Document](tx, table.Documents, c.ID)
+	all, err := domain.DocumentsTable.Rows(tx, c.ID)
 	return slices.DeleteFunc(all, func(d domain.Document) bool { return !lostdocs.LacksContent(d) }), err
 }
 

@@ -1,44 +1,32 @@
 package caseload
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"slices"
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
-const lossesFoundRow = "lost records" // in Settings
-
-// Up to release 0.6, taking back a change of a stay or a plan removed the whole record, and taking back a refusal left
-// the consents ended. findLostRecords has the supervisor look at each such retraction, once after the upgrade.
-func (cs *Cases) findLostRecords(ctx context.Context) error {
-	done, err := stored.In(cs.cfg.ViewImpersonal, func(tx domain.Tx) (bool, error) {
-		return stored.Row[bool](tx, table.Settings, domain.NodeOwner, lossesFoundRow)
+// FindLostRecords has the supervisor look at each retraction that may have lost a record. Up to release 0.6, taking back
+// a change of a stay or a plan removed the whole record, and taking back a refusal left the consents ended.
+func FindLostRecords(tx domain.Tx, here domain.BalaiCode) error {
+	rows, err := RetractionsTable.Where(tx, func(row RetractionRow) bool {
+		isOfEarlierRelease := row.Change == "" && !row.KeptVersions
+		removedRowsHere := row.Balai == here && !row.Until.IsZero()
+		return row.InForce() && isOfEarlierRelease && removedRowsHere
 	})
-	if done || err != nil {
+	if err != nil {
 		return err
 	}
-	return cs.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		rows, err := stored.Where(tx, table.Retractions, func(row RetractionRow) bool {
-			isOfEarlierRelease := row.Change == "" && !row.KeptVersions
-			removedRowsHere := row.Balai == cs.cfg.Balai && !row.Until.IsZero()
-			return row.InForce() && isOfEarlierRelease && removedRowsHere
-		})
-		if err != nil {
+	for _, row := range rows {
+		if err := markIfLost(tx, row); err != nil {
 			return err
 		}
-		for _, row := range rows {
-			if err := markIfLost(tx, row); err != nil {
-				return err
-			}
-		}
-		return tx.Put(table.Settings, domain.NodeOwner, lossesFoundRow, true)
-	})
+	}
+	return nil
 }
 
 func markIfLost(tx domain.Tx, row RetractionRow) error {
@@ -66,7 +54,7 @@ func markIfLost(tx domain.Tx, row RetractionRow) error {
 
 // heldChanged reports whether a retracted record had been changed. Once its content is destroyed, it may have been.
 func heldChanged[T care.Checked](tx domain.Tx, row RetractionRow) (bool, error) {
-	held, err := stored.Row[[]heldRow](tx, table.RetractedRows, row.Case, row.ID)
+	held, err := retractedRowsTable.Row(tx, row.Case, row.ID)
 	if err != nil || row.Destroyed || len(held) == 0 {
 		return row.Destroyed, err
 	}
@@ -77,7 +65,7 @@ func heldChanged[T care.Checked](tx domain.Tx, row RetractionRow) (bool, error) 
 
 // endedTrueConsent reports whether a retracted refusal had ended a consent, for which none was recorded since.
 func endedTrueConsent(tx domain.Tx, row RetractionRow) (bool, error) {
-	consents, err := stored.Rows[domain.Consent](tx, table.Consents, row.Case)
+	consents, err := domain.ConsentsTable.Rows(tx, row.Case)
 	refusal, _ := domain.First(consents, func(c domain.Consent) bool { return c.Refused && string(c.ID) == row.Rows[0].Key })
 	if refusal.ID == "" {
 		return false, err

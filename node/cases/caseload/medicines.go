@@ -113,7 +113,7 @@ func PersonRecordsOf(tx domain.Tx, c domain.Case) (PersonRecords, error) {
 
 // medicineList returns the lines of a case without their doses. now is in the balai's time zone.
 func medicineList(tx domain.Tx, id domain.CaseID, now time.Time) ([]*medchart.Line, error) {
-	steps, err := stored.Rows[medchart.Step](tx, table.Medicines, id)
+	steps, err := care.MedicinesTable.Rows(tx, id)
 	_, offset := now.Zone()
 	return medchart.New(medchart.History{Case: id, UTCOffset: offset / 60, Steps: steps}).Lines(), err
 }
@@ -151,7 +151,7 @@ func WriterOf(cs *Cases, tx domain.Tx, by domain.UserID, c domain.Case) (RecordW
 func NewRecord[T any](w RecordWriter, data T) care.Record[T] { return newRecord(w.f, data) }
 
 // PutRecords stores new records, and further versions of those that this balai wrote.
-func PutRecords[T any](w RecordWriter, t table.Name, list ...care.Record[T]) error {
+func PutRecords[T any](w RecordWriter, t stored.Table[care.Record[T]], list ...care.Record[T]) error {
 	for _, r := range list {
 		r.Handoff = cmp.Or(w.f.OutgoingTransfer(), r.Handoff)
 		if err := put(w.f.tx, t, w.f.c.ID, string(r.ID), r); err != nil {
@@ -166,7 +166,7 @@ func voidDoseDigest(tx domain.Tx, t table.Name, owner domain.CaseID, row string)
 	if t != table.Rounds && t != table.Medicines {
 		return nil
 	}
-	digest, err := stored.Row[medchart.Digest](tx, table.DoseDigests, owner, owner)
+	digest, err := medchart.DoseDigestsTable.Row(tx, owner, owner)
 	if err != nil || digest.Before == "" || t == table.Rounds && row >= care.RoundPrefix(digest.Before) {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
@@ -56,9 +57,8 @@ func (m *merger) noteSentBack(t table.Name, id string, said domain.BalaiCode) {
 }
 
 // addIfMissing adds a row unless its id is taken.
-func (m *merger) addIfMissing(t table.Name, id string, v any) error {
-	var have struct{}
-	if found, err := m.tx.Get(t, string(m.c.ID), id, &have); err != nil || found {
+func (m *merger) addIfMissing[T any](t stored.Table[T], id string, v T) error {
+	if found, err := stored.Has(m.tx, t.Name, m.c.ID, id); err != nil || found {
 		return err
 	}
 	m.added = true
@@ -72,7 +72,7 @@ func (m *merger) notes(list []domain.Note) error {
 		}
 		m.noteSentBack(table.Notes, string(n.ID), n.Balai)
 		n.Case, n.Balai, n.Went, n.Corrected = m.c.ID, m.origin(n.Balai), "", ""
-		if err := m.addIfMissing(table.Notes, string(n.ID), n); err != nil {
+		if err := m.addIfMissing(domain.NotesTable, string(n.ID), n); err != nil {
 			return err
 		}
 	}
@@ -91,7 +91,7 @@ func (m *merger) documents(list []domain.Document) error {
 func (m *merger) steps(list []domain.HistoryEntry) error {
 	for _, s := range list {
 		s.Case, s.Balai = m.c.ID, m.origin(s.Balai)
-		if err := m.addIfMissing(table.Steps, s.ID, s); err != nil {
+		if err := m.addIfMissing(domain.StepsTable, s.ID, s); err != nil {
 			return err
 		}
 	}
@@ -103,8 +103,7 @@ func (m *merger) steps(list []domain.HistoryEntry) error {
 // our register does not have is not ours.
 func (m *merger) letters(list []letter.Letter) error {
 	for _, l := range list {
-		var have struct{}
-		found, err := m.tx.Get(table.LetterCards, domain.NodeOwner, string(l.ID), &have)
+		found, err := stored.Has(m.tx, table.LetterCards, domain.NodeOwner, l.ID)
 		if err != nil {
 			return err
 		}
@@ -112,11 +111,11 @@ func (m *merger) letters(list []letter.Letter) error {
 			continue
 		}
 		l.Case = m.c.ID
-		if err := m.addIfMissing(table.Letters, string(l.ID), l); err != nil {
+		if err := m.addIfMissing(letter.LettersTable, string(l.ID), l); err != nil {
 			return err
 		}
 		shelved := letter.CardRow{Filing: l.Filing(), Owner: string(m.c.ID)}
-		if err := m.tx.Put(table.LetterCards, domain.NodeOwner, string(l.ID), shelved); err != nil {
+		if err := letter.LetterCardsTable.Put(m.tx, domain.NodeOwner, l.ID, shelved); err != nil {
 			return fmt.Errorf("write the card of letter %s: %w", l.ID, err)
 		}
 	}
@@ -176,7 +175,7 @@ func (m *merger) person(theirs domain.Person, fresh bool) error {
 // traveller returns the episodes of the person here who left or came under an id before.
 func (m *merger) traveller(id domain.PersonID) (domain.Episodes, error) {
 	var at domain.CaseID
-	if found, err := m.tx.Get(table.Travellers, domain.NodeOwner, string(id), &at); err != nil || !found {
+	if found, err := travellersTable.Get(m.tx, domain.NodeOwner, id, &at); err != nil || !found {
 		return nil, err
 	}
 	tx := domain.UnguardedTx(m.tx)

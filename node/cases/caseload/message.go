@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -42,18 +40,18 @@ func (f *caseTx) addTaskToRead(by domain.Actor, n domain.Note) error {
 	}
 	task := newRecord(f, care.Task{What: what, Due: f.day(f.now), For: n.For})
 	task.ID = care.ID(n.ID)
-	return put(f.tx, table.Tasks, f.c.ID, string(task.ID), task)
+	return put(f.tx, care.TasksTable, f.c.ID, string(task.ID), task)
 }
 
 // otherReaders are the colleagues of by who may read a note of c and mark the task about it as done.
 func (cs *Cases) otherReaders(
 	tx domain.Tx, by domain.Actor, c domain.Case, confidential bool,
 ) (ids []domain.UserID, err error) {
-	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	users, err := domain.UsersTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
-	grants, err := stored.Rows[access.Grant](tx, table.Grants, domain.NodeOwner)
+	grants, err := access.GrantsTable.Rows(tx, domain.NodeOwner)
 	authorizer := cs.authorizer
 	for _, u := range users {
 		reader := domain.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}

@@ -8,7 +8,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // Words of the audit trail. They are stored: add, never rename.
@@ -143,7 +142,7 @@ func (cs *Cases) CorrectClosure(
 }
 
 func (f *caseTx) correctDischarge(reason string) error {
-	all, err := records[care.Discharge](f.tx, table.Discharges, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.DischargesTable, f.c.ID)
 	if err != nil || len(all) == 0 {
 		return err
 	}
@@ -157,7 +156,7 @@ func (f *caseTx) correctDischarge(reason string) error {
 	if care.NeedsAftercare(reason) && domain.Visible(last.Data.After+last.Data.NoAfter) == "" {
 		last.Data.NoAfter = notRecorded
 	}
-	return put(f.tx, table.Discharges, f.c.ID, string(last.ID), last)
+	return put(f.tx, care.DischargesTable, f.c.ID, string(last.ID), last)
 }
 
 // TakeBackRegistration says that a case should never have been opened. It is closed, and no report

@@ -12,6 +12,8 @@ import (
 // ProfileRow is the row of Settings in which package directory keeps this balai's own profile.
 const ProfileRow = "profile"
 
+var declaredModeRow = stored.Setting[DeclaredMode]{ID: ProfileRow}
+
 // DeclaredMode is the part of a balai's profile that this feature reads.
 type DeclaredMode struct {
 	Mode domain.Mode `json:"mode,omitempty"` // SRP, SEP or OSS; new cases begin in it
@@ -20,7 +22,7 @@ type DeclaredMode struct {
 // modeOfBalai returns the mode that this balai has declared, or "". New cases begin in it.
 func modeOfBalai(tx domain.Tx) (domain.Mode, error) {
 	var profile DeclaredMode
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, ProfileRow, &profile); err != nil {
+	if _, err := declaredModeRow.Get(tx, &profile); err != nil {
 		return "", fmt.Errorf("read the mode of the balai: %w", err)
 	}
 	return profile.Mode, nil

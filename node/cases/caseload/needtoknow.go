@@ -8,8 +8,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/staffing"
 )
@@ -87,7 +85,7 @@ var needsToKnow = map[domain.Role]needToKnow{
 
 // findings reads the named answers from the newest sheet of each form. It leaves out those that need a grant.
 func (n needToKnow) findings(tx domain.Tx, c domain.Case, lang domain.Language) (list []BriefFact, err error) {
-	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
+	answers, err := forms.FormAnswersTable.Rows(tx, c.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // The file of a new referral may find an earlier copy of its case. It undoes there what its sender had recorded and has
@@ -19,7 +17,7 @@ func (m *merger) referredAgain(b Bundle, h domain.HandoffID) error {
 	if err := m.undoDeathOfSender(b); err != nil {
 		return err
 	}
-	lists, err := records[care.Allergies](m.tx, table.Allergies, m.c.ID)
+	lists, err := care.RecordsOf(m.tx, care.AllergiesTable, m.c.ID)
 	if err != nil {
 		return err
 	}
@@ -50,7 +48,7 @@ func (m *merger) undoDeathOfSender(b Bundle) error {
 	if m.c.Died == "" || b.Case.Died != "" {
 		return nil
 	}
-	death, err := stored.Row[deathRow](m.tx, table.Deaths, m.c.ID, m.c.ID)
+	death, err := deathsTable.Row(m.tx, m.c.ID, m.c.ID)
 	if err != nil || death.Noted.IsZero() { // it was recorded in another case of the person
 		return err
 	}
@@ -62,7 +60,7 @@ func (m *merger) undoDeathOfSender(b Bundle) error {
 
 // keepOwnAllergies lists those allergies again that were first recorded here, and that a list in the file has left out.
 func (m *merger) keepOwnAllergies(listsBefore []allergyRecord) error {
-	lists, err := records[care.Allergies](m.tx, table.Allergies, m.c.ID)
+	lists, err := care.RecordsOf(m.tx, care.AllergiesTable, m.c.ID)
 	if err != nil {
 		return err
 	}
@@ -95,7 +93,7 @@ func (m *merger) listAllergiesAgain(lost string, before, after PersonAllergies, 
 	for _, data := range rows {
 		row := newRecord(m.caseTx, data)
 		row.Handoff, m.added = h, true
-		if err := put(m.tx, table.Allergies, m.c.ID, string(row.ID), row); err != nil {
+		if err := put(m.tx, care.AllergiesTable, m.c.ID, string(row.ID), row); err != nil {
 			return err
 		}
 	}

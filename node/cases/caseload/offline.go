@@ -38,14 +38,17 @@ type offlineRow struct {
 }
 
 const (
-	offlineSetting = "offline visits"
-	sealPurpose    = "serasi visit 1"
+	sealPurpose = "serasi visit 1"
 )
+
+var offlineSetting = stored.Setting[offlineRow]{ID: "offline visits"}
 
 // A VisitReceipt lets a telephone forget a visit.
 type VisitReceipt struct {
 	Filed bool `json:"filed" doc:"It is in the case. Otherwise it waits on the page /lapangan for its writer to choose the person"`
 }
+
+var visitReceiptsTable = stored.Table[VisitReceipt]{Name: table.VisitReceipts}
 
 // fieldVisit is what a seal holds.
 type fieldVisit struct {
@@ -57,7 +60,7 @@ type fieldVisit struct {
 }
 
 func readOfflineRow(tx domain.Tx) (offlineRow, error) {
-	return stored.Row[offlineRow](tx, table.Settings, domain.NodeOwner, offlineSetting)
+	return offlineSetting.Value(tx)
 }
 
 func (row offlineRow) rule() (OfflineRule, error) {
@@ -96,7 +99,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by domain.Actor, allowed b
 		if rule, err = row.rule(); err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, offlineSetting, row)
+		return offlineSetting.Put(tx, row)
 	})
 	return stored.ZeroOnError(rule, err)
 }
@@ -142,7 +145,7 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed st
 		if err := formdrafts.CheckRoomForVisit(r, d); err != nil {
 			return err
 		}
-		return put(r, table.Drafts, "", formdrafts.RowID(by.User, d.Form), d)
+		return put(r, formdrafts.DraftsTable, "", formdrafts.RowID(by.User, d.Form), d)
 	})
 }
 
@@ -180,14 +183,14 @@ func (a Assistance) receiveOnce(
 	ctx context.Context, by domain.Actor, id string, filed bool, keep func(*domain.GuardedTx) error,
 ) (receipt VisitReceipt, err error) {
 	err = a.cs.cfg.WriteVia(ctx, by, access.Assist, ofNotes, func(r *domain.GuardedTx) error {
-		if found, err := r.Get(table.VisitReceipts, domain.NodeOwner, id, &receipt); found || err != nil {
+		if found, err := visitReceiptsTable.Get(r, domain.NodeOwner, id, &receipt); found || err != nil {
 			return cmp.Or(err, errReceived)
 		}
 		if err := keep(r); err != nil {
 			return err
 		}
 		receipt.Filed = filed
-		return r.Put(table.VisitReceipts, domain.NodeOwner, id, receipt)
+		return visitReceiptsTable.Put(r, domain.NodeOwner, id, receipt)
 	})
 	if errors.Is(err, errReceived) {
 		err = nil

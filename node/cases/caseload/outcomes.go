@@ -2,6 +2,7 @@ package caseload
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strings"
 	"time"
@@ -50,7 +51,7 @@ func BuiltInProgrammes() []string {
 // OwnProgrammes returns the names of the programmes that this balai added.
 func OwnProgrammes(tx domain.Tx) ([]string, error) {
 	var own letter.OwnLists
-	_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &own)
+	_, err := letter.OwnListsRow.Get(tx, &own)
 	return own.Programmes, err
 }
 
@@ -70,7 +71,7 @@ func validateProgramme(f *caseTx, p *care.Programme) ([]domain.FieldError, error
 // OutcomesOf returns what a case holds about one programme, oldest first.
 func OutcomesOf(tx domain.Tx, id domain.CaseID, programme string) (out []Outcome, err error) {
 	if slices.Contains(care.CivilKinds, programme) {
-		papers, err := records[care.CivilPaper](tx, table.CivilPapers, id)
+		papers, err := care.RecordsOf(tx, care.CivilPapersTable, id)
 		for _, r := range papers {
 			if p := r.Data; p.Kind == programme {
 				state := cmp.Or(paperOutcomes[p.State], OutcomeProposed)
@@ -79,7 +80,7 @@ func OutcomesOf(tx domain.Tx, id domain.CaseID, programme string) (out []Outcome
 		}
 		return out, err
 	}
-	all, err := records[care.Programme](tx, table.Programmes, id)
+	all, err := care.RecordsOf(tx, care.ProgrammesTable, id)
 	for _, r := range all {
 		if p := r.Data; strings.EqualFold(cmp.Or(p.Name, p.Code), programme) {
 			out = append(out, Outcome{r.ID, programme, p.State, p.Seen, p.Source, p.Number, p.Decile})
@@ -118,7 +119,7 @@ func (f *caseTx) addOutcome(o Outcome) (receipt []string, err error) {
 		return nil, err
 	}
 	if slices.Contains(care.CivilKinds, o.Programme) {
-		return addWithReceipt(f, table.CivilPapers, care.CivilPaper{
+		return addWithReceipt(f, care.CivilPapersTable, care.CivilPaper{
 			Kind:   o.Programme,
 			State:  cmp.Or(paperStates[o.State], "terbit"),
 			Since:  o.Day,
@@ -130,22 +131,22 @@ func (f *caseTx) addOutcome(o Outcome) (receipt []string, err error) {
 	if !slices.Contains(care.ProgrammeCodes, p.Code) {
 		p.Code, p.Name = otherProgramme, p.Code
 	}
-	return addWithReceipt(f, table.Programmes, p)
+	return addWithReceipt(f, care.ProgrammesTable, p)
 }
 
-func addWithReceipt[T care.Checked](f *caseTx, t table.Name, data T) ([]string, error) {
+func addWithReceipt[T care.Checked](f *caseTx, t stored.Table[care.Record[T]], data T) ([]string, error) {
 	if err := domain.JoinFieldErrors(data.Check()...); err != nil {
 		return nil, err
 	}
 	r := newRecord(f, data)
-	return []string{string(t), string(r.ID)}, saveRecord(f, t, r)
+	return []string{string(t.Name), string(r.ID)}, saveRecord(f, t, r)
 }
 
 // WithdrawOutcome removes an entered outcome, unless it was edited or its case is on offer.
 func (cs *Cases) WithdrawOutcome(tx domain.Tx, by domain.Actor, id domain.CaseID, receipt []string) error {
 	return cs.changeOutcomes(tx, by, domain.AddToCase, ofImport+" undone", id, func(f *caseTx) error {
-		var r care.Record[struct{}]
-		if found, err := tx.Get(table.Name(receipt[0]), string(id), receipt[1], &r); err != nil || !found {
+		var r care.Record[json.RawMessage]
+		if found, err := care.JSONRecords(table.Name(receipt[0])).Get(tx, id, receipt[1], &r); err != nil || !found {
 			return err
 		}
 		if r.Version > 1 || f.c.State == domain.OnOffer {
@@ -176,6 +177,8 @@ type Nomination struct {
 	Signed *SignedEntry `json:"signed,omitempty"` // nil in a draft, and in what an earlier release signed
 }
 
+var nomineesTable = stored.Table[Nomination]{Name: table.Nominees}
+
 // A SignedEntry is what a signed list of names says of one person. It lies under the case, and is erased with it.
 type SignedEntry struct {
 	Claims map[domain.DetailKind]string  `json:"claims"`
@@ -188,6 +191,6 @@ type SignedEntry struct {
 
 // proposedTo reports whether a signed proposal named the person to a partner.
 func (f *caseTx) proposedTo(partner domain.BalaiCode) (bool, error) {
-	all, err := stored.Rows[Nomination](f.tx, table.Nominees, f.c.ID)
+	all, err := nomineesTable.Rows(f.tx, f.c.ID)
 	return slices.ContainsFunc(all, func(n Nomination) bool { return n.Partner == partner && n.Sent != "" }), err
 }

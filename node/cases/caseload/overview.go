@@ -7,6 +7,8 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -79,3 +81,5 @@ type Stub struct {
 
 	NoHandover bool `json:"-"` // the transfer to this balai ended without one, so the case has never left To
 }
+
+var stubsTable = stored.Table[Stub]{Name: table.Stubs}

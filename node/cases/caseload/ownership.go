@@ -33,11 +33,11 @@ func (f *caseTx) stampOf(ref revocation.RowRef) (stamp rowStamp, err error) {
 		stamp = rowStamp{At: claim.At, By: claim.By, Balai: claim.Balai}
 	case ref.Table == table.FormAnswers:
 		var answers []forms.SavedSection
-		answers, err = stored.Rows[forms.SavedSection](f.tx, ref.Table, f.c.ID)
+		answers, err = forms.FormAnswersTable.Rows(f.tx, f.c.ID)
 		answer, _ := domain.First(answers, func(a forms.SavedSection) bool { return revocation.RefOf(ref.Table, a.RowID()) == ref })
 		stamp = rowStamp{At: answer.At, By: answer.By, Balai: answer.Balai}
 	default:
-		stamp, err = stored.Row[rowStamp](f.tx, ref.Table, f.c.ID, ref.Key)
+		stamp, err = stored.As[rowStamp](ref.Table).Row(f.tx, f.c.ID, ref.Key)
 	}
 	return stamp, err
 }
@@ -182,7 +182,7 @@ func (r *removal) findPointers() error {
 		}
 		ids := append(textsAt(gone.Row, "data.goals.id"), gone.ID)
 		isGone := func(id string) bool { return slices.Contains(ids, id) }
-		err := stored.Each(r.tx, pointer.from, r.c.ID, "", func(id string, row json.RawMessage) error {
+		err := stored.JSON(pointer.from).Each(r.tx, r.c.ID, "", func(id string, row json.RawMessage) error {
 			if slices.ContainsFunc(textsAt(row, pointer.path), isGone) {
 				r.spares(revocation.RefOf(pointer.from, id), domain.BalaiCode(strings.Join(textsAt(row, "balai"), "")))
 			}

@@ -65,7 +65,7 @@ func (c caseCopy) refersAgain(to caseCopy) {
 }
 
 func rowsAt[T any](c caseCopy, t table.Name) []T {
-	return surely(stored.In(c.store.View, func(tx domain.Tx) ([]T, error) { return stored.Rows[T](tx, t, c.c) }))
+	return surely(stored.In(c.store.View, func(tx domain.Tx) ([]T, error) { return stored.As[T](t).Rows(tx, c.c) }))
 }
 
 func (c caseCopy) contact() care.Record[care.RelatedPerson] {

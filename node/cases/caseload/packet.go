@@ -9,7 +9,6 @@ import (
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/revocation"
@@ -50,13 +49,13 @@ func (cs *Cases) bundle(tx domain.Tx, id domain.CaseID) (Bundle, error) {
 	if b.Person, err = domain.PersonOf(tx, b.Case); err != nil {
 		return b, err
 	}
-	if b.Steps, err = stored.Rows[domain.HistoryEntry](tx, table.Steps, id); err != nil {
+	if b.Steps, err = domain.StepsTable.Rows(tx, id); err != nil {
 		return b, err
 	}
-	if b.Notes, err = stored.Rows[domain.Note](tx, table.Notes, id); err != nil {
+	if b.Notes, err = domain.NotesTable.Rows(tx, id); err != nil {
 		return b, err
 	}
-	if b.Documents, err = stored.Rows[domain.Document](tx, table.Documents, id); err != nil {
+	if b.Documents, err = domain.DocumentsTable.Rows(tx, id); err != nil {
 		return b, err
 	}
 	if b.Consents, err = disclosure.ConsentsToSend(tx, b.Case); err != nil {
@@ -68,7 +67,7 @@ func (cs *Cases) bundle(tx domain.Tx, id domain.CaseID) (Bundle, error) {
 	if b.Care, err = care.Read(tx, id, table.OfRecords()...); err != nil {
 		return b, err
 	}
-	if b.Retractions, err = stored.Rows[revocation.Retraction](tx, table.Retractions, id); err != nil {
+	if b.Retractions, err = revocation.RetractionsTable.Rows(tx, id); err != nil {
 		return b, err
 	}
 	b.Letters, err = signedLetters(tx, id)
@@ -78,7 +77,7 @@ func (cs *Cases) bundle(tx domain.Tx, id domain.CaseID) (Bundle, error) {
 // signedLetters are the letters of a case that somebody signed, here or at the balai it came from.
 // Drafts do not travel: nobody has approved them yet.
 func signedLetters(tx domain.Tx, id domain.CaseID) ([]letter.Letter, error) {
-	list, err := stored.Rows[letter.Letter](tx, table.Letters, id)
+	list, err := letter.LettersTable.Rows(tx, id)
 	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() || isRetractedLetter(l) }), err
 }
 
@@ -89,7 +88,7 @@ func (b Bundle) Addenda(tx domain.Tx, of Owed) (_ Addenda, err error) {
 	a := Addenda{Handoff: of.Handoff}
 	b.Notes, b.Consents, b.Documents = slices.Clone(b.Notes), slices.Clone(b.Consents), slices.Clone(b.Documents)
 	b = b.withoutEarlierVersions()
-	b.Notes, a.Retractions = correctionsInWords(b.Notes), b.Retractions
+	a.Retractions = b.Retractions
 	a.Notes, a.Consents, a.Filled, a.Care = b.Notes, b.Consents, b.Filled, b.Care
 	if of.Since.IsZero() {
 		a.Notes = slices.DeleteFunc(b.Notes, func(n domain.Note) bool { return n.Handoff == "" })
@@ -122,7 +121,7 @@ func (b Bundle) Addenda(tx domain.Tx, of Owed) (_ Addenda, err error) {
 // receives a packet asks before writing its blobs, which belong to that case.
 func (cs *Cases) Place(tx domain.Tx, handle string) (domain.CaseID, bool, error) {
 	var id domain.CaseID
-	found, err := tx.Get(table.Handles, domain.NodeOwner, handle, &id)
+	found, err := domain.HandlesTable.Get(tx, domain.NodeOwner, handle, &id)
 	if err != nil {
 		return "", false, fmt.Errorf("look for a case by its handle: %w", err)
 	}

@@ -4,7 +4,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/copyrules"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -26,7 +25,7 @@ func (f *caseTx) RecordAnswers(form forms.Classified, a forms.SavedSection) erro
 
 // trackPapers gives each paper that is to follow a task, and ends that task when the answer changes.
 func (f *caseTx) trackPapers(papers forms.Section, answers forms.Values) error {
-	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
+	tasks, err := care.RecordsOf(f.tx, care.TasksTable, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -44,7 +43,7 @@ func (f *caseTx) trackPapers(papers forms.Section, answers forms.Values) error {
 		default:
 			continue
 		}
-		if err := put(f.tx, table.Tasks, f.c.ID, string(task.ID), task); err != nil {
+		if err := put(f.tx, care.TasksTable, f.c.ID, string(task.ID), task); err != nil {
 			return err
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -26,7 +25,7 @@ func (k *Care) proposedGoals(tx domain.Tx, by domain.Actor, c domain.Case, plan 
 		return nil, err
 	}
 	proposals = append(safetyGoals(risks.Travelling()), proposals...)
-	stays, err := records[care.Stay](tx, table.Stays, c.ID)
+	stays, err := care.RecordsOf(tx, care.StaysTable, c.ID)
 	base, today := "", k.cs.cfg.Today()
 	if _, housed := care.CurrentStay(stays, k.cs.cfg.Balai); housed {
 		base = "residensial"

@@ -3,7 +3,6 @@ package caseload
 import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 // readReviewNeeds adds what shortens the time between reviews. Every reader of a case sees its deadlines, so a sign
@@ -12,7 +11,7 @@ func readReviewNeeds(tx domain.Tx, d *care.Dossier, cal care.Calendar) (err erro
 	if cal.Deadlines.ReviewIntensive == 0 || isOver(d.Case) || care.PlanOf(d.Care.Plans).Current == nil {
 		return nil
 	}
-	if d.Care.Stays, err = records[care.Stay](tx, table.Stays, d.Case.ID); err != nil {
+	if d.Care.Stays, err = care.RecordsOf(tx, care.StaysTable, d.Case.ID); err != nil {
 		return err
 	}
 	file, err := DangersOf(tx, d.Case, d.Balai)
@@ -28,7 +27,7 @@ func readReviewNeeds(tx domain.Tx, d *care.Dossier, cal care.Calendar) (err erro
 // CheckSharedReview returns a Conflict unless a meeting about many cases can stand for the review of c.
 // The caller has opened the case.
 func (k *Care) CheckSharedReview(tx domain.Tx, by domain.Actor, c domain.Case) error {
-	plans, err := records[care.Plan](tx, table.Plans, c.ID)
+	plans, err := care.RecordsOf(tx, care.PlansTable, c.ID)
 	if err != nil {
 		return err
 	}

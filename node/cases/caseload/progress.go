@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -172,9 +171,9 @@ func (cs *Cases) strongDoubles(tx domain.Tx, c domain.Case) (ids []domain.CaseID
 
 func (cs *Cases) progressOf(tx domain.Tx, permit disclosure.DisclosurePermit) (Progress, error) {
 	c := permit.Case()
-	services, err1 := records[care.Service](tx, table.Services, c.ID)
-	stays, err2 := records[care.Stay](tx, table.Stays, c.ID)
-	stubs, err3 := stored.Rows[Stub](tx, table.Stubs, c.ID)
+	services, err1 := care.RecordsOf(tx, care.ServicesTable, c.ID)
+	stays, err2 := care.RecordsOf(tx, care.StaysTable, c.ID)
+	stubs, err3 := stubsTable.Rows(tx, c.ID)
 	p := Progress{Accepted: cs.day(c.Opened)}
 	served := func(day domain.Day) { p.Served = min(cmp.Or(p.Served, day), day) }
 	for _, r := range services {
@@ -236,7 +235,7 @@ func (cs *Cases) AddConsentIn(tx domain.Tx, by domain.Actor, id domain.CaseID, c
 			return err
 		}
 	}
-	if err := put(tx, table.Consents, id, string(c.ID), c); err != nil {
+	if err := put(tx, domain.ConsentsTable, id, string(c.ID), c); err != nil {
 		return err
 	}
 	if err := f.Save(true); err != nil {
@@ -256,5 +255,5 @@ func (cs *Cases) AddOutsideVisit(tx domain.Tx, id domain.CaseID, v care.Visit) e
 	if err := cmp.Or(domain.JoinFieldErrors(faults...), checkResponsible(f.c)); err != nil {
 		return err
 	}
-	return saveRecord(f, table.Visits, newRecord(f, v))
+	return saveRecord(f, care.VisitsTable, newRecord(f, v))
 }

@@ -11,8 +11,6 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // ofWarningEnded is stored in the audit trail.
@@ -120,7 +118,7 @@ func (p personFile) holdsProtection() (bool, error) {
 // entries returns the rows of table.Protections in the known cases, and the keys that they end.
 func (p personFile) entries() (all []care.Record[care.ProtectionEntry], ended []string, _ error) {
 	for _, c := range p.Known() {
-		rows, err := records[care.ProtectionEntry](p.Rows, table.Protections, c.ID)
+		rows, err := care.RecordsOf(p.Rows, care.ProtectionsTable, c.ID)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -206,7 +204,7 @@ func (f *caseTx) endProtections(keys []string, why string) error {
 	if len(keys) == 0 {
 		return nil
 	}
-	return saveRecord(f, table.Protections, newRecord(f, care.ProtectionEntry{Ends: keys, Why: why}))
+	return saveRecord(f, care.ProtectionsTable, newRecord(f, care.ProtectionEntry{Ends: keys, Why: why}))
 }
 
 // died returns the day of death that was written down in any case, confidential or not. Case.Died is a copy of it.
@@ -215,7 +213,7 @@ func (p personFile) died() (domain.Day, error) {
 		if c.Died == "" {
 			continue
 		}
-		written, err := p.Rows.Get(table.Deaths, string(c.ID), string(c.ID), new(deathRow))
+		written, err := deathsTable.Get(p.Rows, c.ID, c.ID, new(deathRow))
 		if err != nil || written {
 			return c.Died, err
 		}
@@ -229,7 +227,7 @@ func (p personFile) deathNoted() (time.Time, error) {
 		if c.Died == "" {
 			continue
 		}
-		row, err := stored.Row[deathRow](p.Rows, table.Deaths, c.ID, c.ID)
+		row, err := deathsTable.Row(p.Rows, c.ID, c.ID)
 		if err != nil || !row.Noted.IsZero() {
 			return row.firstWritten(), err
 		}

@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 )
 
@@ -61,7 +62,7 @@ func (w *ward) transfer(id domain.CaseID) (*ward, domain.CaseID) {
 // tasks counts what waits for somebody, by its kind or a part of its words.
 func (w *ward) tasks(by domain.Actor, what string) int {
 	all := surely(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items
-	return len(slices.DeleteFunc(all, func(e tasklist.TaskItem) bool { return e.Kind != what && !strings.Contains(e.Words, what) }))
+	return len(slices.DeleteFunc(all, func(e todo.TaskItem) bool { return e.Kind != what && !strings.Contains(e.Words, what) }))
 }
 
 func (w *ward) wantTasks(by domain.Actor, what string, want int) {

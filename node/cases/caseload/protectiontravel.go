@@ -76,7 +76,7 @@ func personFileAsSent(tx domain.Tx, c domain.Case) (personFile, error) {
 	if err != nil {
 		return p, err
 	}
-	stubs, err := stored.Rows[Stub](tx, table.Stubs, c.ID)
+	stubs, err := stubsTable.Rows(tx, c.ID)
 	for i := 1; i < len(p.Cases); i++ {
 		other := &p.Cases[i]
 		wasThere := len(stubs) == 0 || slices.ContainsFunc(stubs, func(s Stub) bool { return !other.Opened.After(s.At) })
@@ -89,7 +89,7 @@ func personFileAsSent(tx domain.Tx, c domain.Case) (personFile, error) {
 // other episodes in the answers, and an older node keeps the words of an entry.
 func (b Bundle) WithSigns(signs []danger.Sign) (Bundle, error) {
 	for _, s := range signs {
-		if err := addRecord(&b, table.Dangers, raisedRecord(b.Case.ID, s)); err != nil {
+		if err := addRecord(&b, care.DangersTable, raisedRecord(b.Case.ID, s)); err != nil {
 			return b, err
 		}
 	}
@@ -109,7 +109,7 @@ func (b *Bundle) addAllergies(p personFile) error {
 		return errLongAllergies
 	}
 	list.Data.Replaces = all.Current
-	return addRecord(b, table.Allergies, list)
+	return addRecord(b, care.AllergiesTable, list)
 }
 
 func (b *Bundle) addWarnings(p personFile) error {
@@ -133,14 +133,14 @@ func (b *Bundle) addWarnings(p personFile) error {
 }
 
 func (b *Bundle) addWarningEntry(w PersonWarning) error {
-	return addRecord(b, table.Protections, care.Record[care.ProtectionEntry]{
+	return addRecord(b, care.ProtectionsTable, care.Record[care.ProtectionEntry]{
 		ID: care.ID(w.ID), Case: b.Case.ID, Balai: b.Balai, Written: b.Case.Changed, Version: 1,
 		Data: care.ProtectionEntry{Warning: w.Text, Source: w.Source},
 	})
 }
 
 func (b *Bundle) addBans(p personFile) error {
-	rows, err1 := records[care.RelatedPerson](p.Rows, table.Circle, b.Case.ID)
+	rows, err1 := care.RecordsOf(p.Rows, care.CircleTable, b.Case.ID)
 	people, err2 := p.withInheritedBans(intakePeople{}.with(b.Case, withConsentsOnly(b.Case, rows, b.Consents)))
 	err := errors.Join(err1, err2)
 	if err != nil {
@@ -151,7 +151,7 @@ func (b *Bundle) addBans(p personFile) error {
 			r := a.row
 			r.Case, r.Balai, r.Written, r.Version = b.Case.ID, b.Balai, cmp.Or(r.Written, b.Case.Changed), r.Version+1
 			r.Data.Bans = withBans(r.Data.Bans, care.Ban{Balai: r.Balai, Version: r.Version})
-			if err := addRecord(b, table.Circle, r); err != nil {
+			if err := addRecord(b, care.CircleTable, r); err != nil {
 				return err
 			}
 		}
@@ -160,11 +160,11 @@ func (b *Bundle) addBans(p personFile) error {
 }
 
 // addRecord puts r into a table of Care.More, unless that has the same version of it or a later one.
-func addRecord[T any](b *Bundle, t table.Name, r care.Record[T]) error {
+func addRecord[T any](b *Bundle, t stored.Table[care.Record[T]], r care.Record[T]) error {
 	var list []care.Record[T]
-	if text := b.Care.More[t]; text != nil {
+	if text := b.Care.More[t.Name]; text != nil {
 		if err := json.Unmarshal(text, &list); err != nil {
-			return fmt.Errorf("read %s of a file: %w", t, err)
+			return fmt.Errorf("read %s of a file: %w", t.Name, err)
 		}
 	}
 	switch i := slices.IndexFunc(list, func(has care.Record[T]) bool { return has.ID == r.ID }); {
@@ -176,7 +176,7 @@ func addRecord[T any](b *Bundle, t table.Name, r care.Record[T]) error {
 	text, err := json.Marshal(list)
 	more := map[table.Name]json.RawMessage{}
 	maps.Copy(more, b.Care.More)
-	more[t], b.Care.More = text, more
+	more[t.Name], b.Care.More = text, more
 	return err
 }
 

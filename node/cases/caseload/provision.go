@@ -3,7 +3,6 @@ package caseload
 import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 // SaveProvision writes a device or a training for a feature that has asked the authorizer and writes
@@ -25,9 +24,9 @@ func (cs *Cases) SaveProvision(tx domain.Tx, by domain.UserID, r *care.Record[ca
 		return err
 	}
 	if r.Balai == cs.cfg.Balai {
-		return overwriteRecord(f, table.Provisions, r, r.Version, r.Data)
+		return overwriteRecord(f, care.ProvisionsTable, r, r.Version, r.Data)
 	}
 	r.Data.Continues = r.ID
 	*r = newRecord(f, r.Data)
-	return saveRecord(f, table.Provisions, *r)
+	return saveRecord(f, care.ProvisionsTable, *r)
 }

@@ -84,7 +84,7 @@ func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bo
 			return o, err
 		}
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	if err != nil {
 		return o, err
 	}
@@ -124,10 +124,10 @@ func (cs *Cases) fillOutline(tx domain.Tx, by domain.Actor, c domain.Case, o *Ov
 		return err
 	}
 	var s Stub
-	if found, err := tx.Get(table.Stubs, string(c.ID), string(c.ID), &s); err != nil {
+	if found, err := stubsTable.Get(tx, c.ID, c.ID, &s); err != nil {
 		return err
 	} else if found && c.State == domain.HandedOver {
-		link, err := stored.Row[HandoffLink](tx, table.CaseHandoffs, c.ID, s.Handoff)
+		link, err := CaseHandoffsTable.Row(tx, c.ID, s.Handoff)
 		if err != nil {
 			return err
 		}
@@ -185,7 +185,7 @@ func (cs *Cases) Documents(ctx context.Context, by domain.Actor, id domain.CaseI
 	key := func(d domain.Document) paging.Key { return newestFirst(d.At, string(d.ID)) }
 	return pageOf(cursor, limit, key, func() ([]domain.Document, error) {
 		return read(ctx, cs, by, ofDocuments, id, func(tx *domain.GuardedTx, _ domain.Case) ([]domain.Document, error) {
-			return stored.Rows[domain.Document](tx, table.Documents, id)
+			return domain.DocumentsTable.Rows(tx, id)
 		})
 	})
 }
@@ -216,7 +216,7 @@ func (cs *Cases) Consents(ctx context.Context, by domain.Actor, id domain.CaseID
 func (cs *Cases) OpenDocument(ctx context.Context, by domain.Actor, id domain.CaseID, doc domain.DocumentID) (domain.Document, io.ReadCloser, error) {
 	d, err := read(ctx, cs, by, ofContent, id, func(r *domain.GuardedTx, _ domain.Case) (d domain.Document, err error) {
 		r.Line.Document = doc
-		found, err := r.Get(table.Documents, string(id), string(doc), &d)
+		found, err := domain.DocumentsTable.Get(r, id, doc, &d)
 		if err == nil && !found {
 			err = domain.NotFound.Because("there is no such document")
 		}
@@ -294,7 +294,7 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 	for _, n := range notes {
 		add(string(n.ID), TimelineEntry{At: n.At, Note: &n})
 	}
-	documents, err3 := stored.Rows[domain.Document](tx, table.Documents, id)
+	documents, err3 := domain.DocumentsTable.Rows(tx, id)
 	for _, d := range documents {
 		add(string(d.ID), TimelineEntry{At: d.At, Document: &d})
 	}
@@ -319,7 +319,7 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 		card := l.Card()
 		add(string(l.ID), TimelineEntry{At: l.Signed(), Letter: &card})
 	}
-	outsides, err9 := stored.Rows[referral.PartnerReferral](tx, table.Outsides, id)
+	outsides, err9 := referral.OutsidesTable.Rows(tx, id)
 	for _, o := range outsides {
 		for _, m := range partnerReferralEntries(o) {
 			add(string(o.ID)+m.Outside.Answer, m)

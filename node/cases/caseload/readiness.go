@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -39,7 +38,7 @@ func (cs *Cases) courseOf(tx domain.Tx, c domain.Case) (Course, error) {
 		course.Reached[m], course.Days[m] = found, first.At
 	}
 	course.Days[domain.Served] = course.Days[stagework.ServedByPlan]
-	plans, err := records[care.Plan](tx, table.Plans, c.ID)
+	plans, err := care.RecordsOf(tx, care.PlansTable, c.ID)
 	if err != nil {
 		return Course{}, err
 	}

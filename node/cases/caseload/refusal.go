@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // refusalPurpose begins the purpose of a refusal, so that older nodes and printed copies show it as one.
@@ -66,7 +65,7 @@ func askWhomRefusalMeans(f *caseTx, refusal domain.Consent) error {
 	if refusal.Partner == "" || refusal.RefusesAll() {
 		return nil
 	}
-	onFile, err := stored.Rows[domain.Consent](f.tx, table.Consents, f.c.ID)
+	onFile, err := domain.ConsentsTable.Rows(f.tx, f.c.ID)
 	mayBeMeant := func(c domain.Consent) bool {
 		_, isNews := ProgressRecipient(c)
 		return c.Scope == domain.ForSharing && !isNews && c.Valid(f.now) && refusal.Overrules(c)

@@ -10,7 +10,6 @@ import (
 	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
 )
@@ -199,7 +198,7 @@ func (cs *Cases) settleWithInformation(tx domain.Tx, by domain.Actor, opened []R
 		}
 		r := newRecord(f, given.Record())
 		err = f.keepClosure(closureRows, func() error {
-			if err := put(tx, table.Discharges, f.c.ID, string(r.ID), r); err != nil {
+			if err := put(tx, care.DischargesTable, f.c.ID, string(r.ID), r); err != nil {
 				return err
 			}
 			if err := f.end(domain.EndedHere); err != nil {
@@ -237,7 +236,7 @@ func (f *caseTx) programmes(form forms.Form, section string, answers forms.Value
 	if form.Code != forms.Intake || section != sectionProgrammes {
 		return nil
 	}
-	known, err := records[care.Programme](f.tx, table.Programmes, f.c.ID)
+	known, err := care.RecordsOf(f.tx, care.ProgrammesTable, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -246,7 +245,7 @@ func (f *caseTx) programmes(form forms.Form, section string, answers forms.Value
 			continue
 		}
 		r := newRecord(f, p)
-		if err := put(f.tx, table.Programmes, f.c.ID, string(r.ID), r); err != nil {
+		if err := put(f.tx, care.ProgrammesTable, f.c.ID, string(r.ID), r); err != nil {
 			return err
 		}
 	}

@@ -41,6 +41,8 @@ type Relation struct {
 	Until domain.Day    `json:"until,omitempty"`
 }
 
+var RelationsTable = stored.Table[Relation]{Name: table.Relations}
+
 func (r Relation) holdsOn(day domain.Day) bool { return r.Until == "" || day < r.Until }
 
 func (r Relation) rowID() string { return string(r.Other) + besideKin[r.Kind] }
@@ -98,7 +100,7 @@ func (cs *Cases) Relate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 // makeRoomForKin moves a guardian or a household out of the row for kinship, where earlier releases kept all.
 func makeRoomForKin(tx domain.Tx, id, other domain.CaseID) error {
 	var old Relation
-	if _, err := tx.Get(table.Relations, string(id), string(other), &old); err != nil || besideKin[old.Kind] == "" {
+	if _, err := RelationsTable.Get(tx, id, other, &old); err != nil || besideKin[old.Kind] == "" {
 		return err
 	}
 	if err := deleteRelation(tx, id, other, ""); err != nil {
@@ -133,10 +135,10 @@ func deleteRelation(tx domain.Tx, id, other domain.CaseID, end string) error {
 func putRelation(tx domain.Tx, id domain.CaseID, r Relation) error {
 	back := r
 	back.Other, back.Kind = id, cmp.Or(oppositeKinds[r.Kind], r.Kind)
-	if err := put(tx, table.Relations, id, r.rowID(), r); err != nil {
+	if err := put(tx, RelationsTable, id, r.rowID(), r); err != nil {
 		return err
 	}
-	return put(tx, table.Relations, r.Other, back.rowID(), back)
+	return put(tx, RelationsTable, r.Other, back.rowID(), back)
 }
 
 func (cs *Cases) changeRelation(
@@ -196,7 +198,7 @@ func (cs *Cases) relatives(tx domain.Tx, by domain.Actor, c domain.Case) (list [
 		if episode.Shut || episode.Initials && episode.State != domain.HandedOver {
 			continue // by may find that case, but not read it
 		}
-		rows, err := stored.Rows[Relation](tx, table.Relations, episode.ID)
+		rows, err := RelationsTable.Rows(tx, episode.ID)
 		if err != nil {
 			return nil, err
 		}

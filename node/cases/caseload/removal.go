@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/cases/caseload/internal/casewrite"
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
@@ -23,6 +24,8 @@ type heldRow struct {
 	ID    string          `json:"id"`
 	Row   json.RawMessage `json:"row"`
 }
+
+var retractedRowsTable = stored.Table[[]heldRow]{Name: table.RetractedRows}
 
 func (h heldRow) isCopyOf(other heldRow) bool { return h.Table == other.Table && h.ID == other.ID }
 
@@ -96,9 +99,9 @@ func (r *removal) row(row revocation.RowRef) error {
 	return r.remove(row.Table, row.Key)
 }
 
-func (r *removal) hold(t table.Name, id string, row any) error {
+func (r *removal) hold[T any](t stored.Table[T], id string, row T) error {
 	text, err := json.Marshal(row)
-	r.held = append(r.held, heldRow{t, id, text})
+	r.held = append(r.held, heldRow{t.Name, id, text})
 	return err
 }
 
@@ -106,20 +109,20 @@ func (r *removal) remove(t table.Name, id string) error {
 	if id == "" { // an optional reference; the store refuses to look for it
 		return nil
 	}
-	row, err := stored.Row[json.RawMessage](r.tx, t, r.c.ID, id)
+	row, err := stored.JSON(t).Row(r.tx, r.c.ID, id)
 	if err != nil || row == nil {
 		return err
 	}
 	if err := voidDoseDigest(r.tx, t, r.c.ID, id); err != nil {
 		return err
 	}
-	if err := r.hold(t, id, row); err != nil {
+	if err := r.hold(stored.JSON(t), id, row); err != nil {
 		return err
 	}
 	return r.tx.Delete(t, string(r.c.ID), id)
 }
 
-func (r *removal) replace(t table.Name, id string, before, after any) error {
+func (r *removal) replace[T any](t stored.Table[T], id string, before, after T) error {
 	old, err1 := json.Marshal(before)
 	redacted, err2 := json.Marshal(after)
 	if err := cmp.Or(err1, err2); err != nil || bytes.Equal(old, redacted) {
@@ -145,14 +148,14 @@ func (r *removal) claim(key string) error {
 	if err != nil {
 		return err
 	}
-	if err := r.hold(table.Persons, key, json.RawMessage(text)); err != nil {
+	if err := r.hold(stored.JSON(table.Persons), key, json.RawMessage(text)); err != nil {
 		return err
 	}
 	return r.putPerson(own)
 }
 
 func (r *removal) note(id string) error {
-	notes, err := stored.Rows[domain.Note](r.tx, table.Notes, r.c.ID)
+	notes, err := domain.NotesTable.Rows(r.tx, r.c.ID)
 	if err != nil {
 		return err
 	}
@@ -161,7 +164,7 @@ func (r *removal) note(id string) error {
 		return slices.Contains(earlierVersions(notes, newer), n.ID) && !r.of.Names(revocation.RefOf(table.Notes, string(newer.ID)))
 	})
 	if correctionStays {
-		if err := r.replace(table.Notes, id, n, withoutText(n)); err != nil {
+		if err := r.replace(domain.NotesTable, id, n, withoutText(n)); err != nil {
 			return err
 		}
 		return r.remove(table.Tasks, id)
@@ -184,7 +187,7 @@ func (r *removal) registeredIncident(id string) error {
 
 // incident takes out what the report of an incident has caused.
 func (r *removal) incident(id string) error {
-	entries, err := records[danger.Entry](r.tx, table.Dangers, r.c.ID)
+	entries, err := care.RecordsOf(r.tx, care.DangersTable, r.c.ID)
 	if err != nil {
 		return err
 	}
@@ -237,8 +240,8 @@ func (r *removal) signsOfAnswers(before []watchedSheet) error {
 func (r *removal) sign(id string) error {
 	raised := signID("raised", id)
 	r.signs = append(r.signs, revocation.RefOf(table.Dangers, raised))
-	entries, err1 := records[danger.Entry](r.tx, table.Dangers, r.c.ID)
-	readings, err2 := stored.Rows[danger.Reading](r.tx, table.DangerReadings, r.c.ID)
+	entries, err1 := care.RecordsOf(r.tx, care.DangersTable, r.c.ID)
+	readings, err2 := dangerReadingsTable.Rows(r.tx, r.c.ID)
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}
@@ -255,7 +258,7 @@ func (r *removal) sign(id string) error {
 	for _, reading := range readings {
 		if !reading.Signs[id].IsZero() {
 			delete(reading.Signs, id)
-			if err := put(r.tx, table.DangerReadings, r.c.ID, cmp.Or(string(reading.User), planRow), reading); err != nil {
+			if err := put(r.tx, dangerReadingsTable, r.c.ID, cmp.Or(string(reading.User), planRow), reading); err != nil {
 				return err
 			}
 		}
@@ -271,12 +274,12 @@ func (r *removal) signOfLowering(before care.Record[danger.Entry], sign string) 
 	}
 	after := before
 	after.Data.Lowered = &lowering
-	return r.replace(table.Dangers, string(before.ID), before, after)
+	return r.replace(care.DangersTable, string(before.ID), before, after)
 }
 
 // consent leaves a withdrawn consent without words. If the row went, so would a refusal that it records.
 func (r *removal) consent(id string) error {
-	c, err := stored.Row[domain.Consent](r.tx, table.Consents, r.c.ID, id)
+	c, err := domain.ConsentsTable.Row(r.tx, r.c.ID, id)
 	if err != nil || c.ID == "" {
 		return err
 	}
@@ -291,7 +294,7 @@ func (r *removal) consent(id string) error {
 	endCameFirst := r.by == "" && !c.Refused && endedByError(c, r.of.At)
 	if endCameFirst && !c.InError {
 		c.InError = true
-		err = put(r.tx, table.Consents, r.c.ID, id, c)
+		err = put(r.tx, domain.ConsentsTable, r.c.ID, id, c)
 		if err != nil {
 			return err
 		}
@@ -301,12 +304,12 @@ func (r *removal) consent(id string) error {
 	if after.Partner != "" {
 		after.Partner = retractedLabel
 	}
-	return r.replace(table.Consents, id, c, after)
+	return r.replace(domain.ConsentsTable, id, c, after)
 }
 
 func (r *removal) someone(id string) error {
-	row, err1 := stored.Row[care.Record[care.RelatedPerson]](r.tx, table.Circle, r.c.ID, id)
-	consents, err2 := stored.Rows[domain.Consent](r.tx, table.Consents, r.c.ID)
+	row, err1 := care.CircleTable.Row(r.tx, r.c.ID, id)
+	consents, err2 := domain.ConsentsTable.Rows(r.tx, r.c.ID)
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}
@@ -326,13 +329,13 @@ func (r *removal) someone(id string) error {
 
 // stepWords keeps the step, because reports count it.
 func (r *removal) stepWords(id string) error {
-	before, err := stored.Row[stepRow](r.tx, table.Steps, r.c.ID, id)
+	before, err := timeline.StepsTable.Row(r.tx, r.c.ID, id)
 	if err != nil || tellsOfRetraction(before.HistoryEntry) {
 		return err
 	}
 	after := before
 	after.Words, after.Changes = "", nil
-	if err := r.replace(table.Steps, id, before, after); err != nil {
+	if err := r.replace(timeline.StepsTable, id, before, after); err != nil {
 		return err
 	}
 	return r.objection(before.Words)
@@ -351,7 +354,7 @@ func (r *removal) objection(line string) error {
 
 // letter keeps the number and the seal, to which the register of letters points.
 func (r *removal) letter(id string) error {
-	before, err := stored.Row[letter.Letter](r.tx, table.Letters, r.c.ID, id)
+	before, err := letter.LettersTable.Row(r.tx, r.c.ID, id)
 	if err != nil || before.ID == "" {
 		return err
 	}
@@ -359,13 +362,13 @@ func (r *removal) letter(id string) error {
 	after.Subject, after.Parts, after.To = retractedLabel, []letter.Part{}, letter.Addressee{Name: letter.NotTold}
 	after.Enclosures, after.RevokedWhy, after.Delivered, after.Copies, after.Boxes = "", "", "", nil, nil
 	after.Steps = clearedCopy(before.Steps, func(s *letter.Step) { s.Words = "" })
-	return r.replace(table.Letters, id, before, after)
+	return r.replace(letter.LettersTable, id, before, after)
 }
 
 func isRetractedLetter(l letter.Letter) bool { return l.Subject == retractedLabel && len(l.Parts) == 0 }
 
 func (r *removal) stay(id string) error {
-	stay, err := stored.Row[care.Record[care.Stay]](r.tx, table.Stays, r.c.ID, id)
+	stay, err := care.StaysTable.Row(r.tx, r.c.ID, id)
 	if err != nil {
 		return err
 	}
@@ -373,7 +376,7 @@ func (r *removal) stay(id string) error {
 		return r.remove(table.Stays, id)
 	}
 	for _, bed := range stay.Data.Beds() {
-		use, err := stored.Row[BedUse](r.tx, table.Beds, domain.NodeOwner, bed)
+		use, err := BedsTable.Row(r.tx, domain.NodeOwner, bed)
 		if err != nil {
 			return err
 		}
@@ -392,8 +395,8 @@ func (r *removal) stay(id string) error {
 
 // searchableNumbers are the senders' numbers in the file, by which a search finds the case.
 func (f *caseTx) searchableNumbers() (numbers []string, _ error) {
-	answers, err1 := stored.Rows[forms.SavedSection](f.tx, table.FormAnswers, f.c.ID)
-	people, err2 := records[care.RelatedPerson](f.tx, table.Circle, f.c.ID)
+	answers, err1 := forms.FormAnswersTable.Rows(f.tx, f.c.ID)
+	people, err2 := care.RecordsOf(f.tx, care.CircleTable, f.c.ID)
 	for _, a := range answers {
 		numbers = append(numbers, senderNumbersIn(a)...)
 	}

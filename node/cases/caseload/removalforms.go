@@ -8,7 +8,6 @@ import (
 	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
@@ -17,7 +16,7 @@ import (
 
 // answer leaves an empty version, so that the section's next version gets an id that no balai has yet.
 func (r *removal) answer(key string) error {
-	answers, err := stored.Rows[forms.SavedSection](r.tx, table.FormAnswers, r.c.ID)
+	answers, err := forms.FormAnswersTable.Rows(r.tx, r.c.ID)
 	a, _ := domain.First(answers, func(a forms.SavedSection) bool { return revocation.RefOf(table.FormAnswers, a.RowID()).Key == key })
 	if len(a.Values) == 0 {
 		return err
@@ -44,13 +43,13 @@ func (r *removal) sparesAnswer(a forms.SavedSection) bool {
 func (r *removal) emptyAnswer(before forms.SavedSection) error {
 	after := before
 	after.Values = forms.Values{}
-	return r.replace(table.FormAnswers, before.RowID(), before, after)
+	return r.replace(forms.FormAnswersTable, before.RowID(), before, after)
 }
 
 // copiesOf takes an answer out of the later sheets that began with it, and out of the programmes that were noted from it.
 func (r *removal) copiesOf(a forms.SavedSection) error {
-	sheets, err1 := stored.Rows[forms.FormInstance](r.tx, table.FormSheets, r.c.ID)
-	programmes, err2 := records[care.Programme](r.tx, table.Programmes, r.c.ID)
+	sheets, err1 := forms.FormSheetsTable.Rows(r.tx, r.c.ID)
+	programmes, err2 := care.RecordsOf(r.tx, care.ProgrammesTable, r.c.ID)
 	err := cmp.Or(err1, err2)
 	if err != nil {
 		return err
@@ -60,7 +59,7 @@ func (r *removal) copiesOf(a forms.SavedSection) error {
 			continue
 		}
 		id := forms.SavedSection{Sheet: s.ID, Section: a.Section, Version: 1}.RowID()
-		copied, failed := stored.Row[forms.SavedSection](r.tx, table.FormAnswers, r.c.ID, id)
+		copied, failed := forms.FormAnswersTable.Row(r.tx, r.c.ID, id)
 		if len(copied.Values) > 0 && copied.At.Equal(a.At) && copied.By == a.By {
 			if err := r.emptyAnswer(copied); err != nil {
 				return err
@@ -84,7 +83,7 @@ func (r *removal) copiesOf(a forms.SavedSection) error {
 // drafts removes what was typed into a section and not saved, with its signs of danger. An empty section means all.
 func (r *removal) drafts(sheet forms.InstanceID, section string) error {
 	ids, err1 := stored.IDs(r.tx, table.Drafts, string(r.c.ID))
-	entries, err2 := records[danger.Entry](r.tx, table.Dangers, r.c.ID)
+	entries, err2 := care.RecordsOf(r.tx, care.DangersTable, r.c.ID)
 	err := cmp.Or(err1, err2)
 	if err != nil {
 		return err
@@ -109,7 +108,7 @@ func (r *removal) drafts(sheet forms.InstanceID, section string) error {
 
 // sheet only empties the author's answers if another balai has written on it too.
 func (r *removal) sheet(id string) error {
-	answers, err := stored.WithPrefix[forms.SavedSection](r.tx, table.FormAnswers, r.c.ID, id+".")
+	answers, err := forms.FormAnswersTable.WithPrefix(r.tx, r.c.ID, id+".")
 	if err != nil {
 		return err
 	}

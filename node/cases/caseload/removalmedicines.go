@@ -23,7 +23,7 @@ func beginsLine(step medicineRecord, all []medicineRecord) bool {
 
 // medicine takes out one step. The first step takes its line and the doses along, except for those of another balai.
 func (r *removal) medicine(id string) error {
-	steps, err := records[care.Medicine](r.tx, table.Medicines, r.c.ID)
+	steps, err := care.RecordsOf(r.tx, care.MedicinesTable, r.c.ID)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (r *removal) findWorkAfter(step medicineRecord, steps []medicineRecord) err
 		}
 	}
 	isLater := func(d care.Dose) bool { return d.Medicine == step.Data.Line && d.At.After(step.Written) }
-	rounds, err := records[care.Round](r.tx, table.Rounds, r.c.ID)
+	rounds, err := care.RecordsOf(r.tx, care.RoundsTable, r.c.ID)
 	for _, round := range rounds {
 		if slices.ContainsFunc(round.Data.Doses, isLater) {
 			r.spares(revocation.RefOf(table.Rounds, string(round.ID)), round.Balai)
@@ -92,7 +92,7 @@ func (r *removal) stepsOfLine(line care.ID, steps []medicineRecord) (goesOn bool
 
 // dosesOfLine returns a round of another balai that has a dose of the line, if there is one.
 func (r *removal) dosesOfLine(line care.ID, goesOn bool) (spared roundRecord, _ error) {
-	rounds, err := records[care.Round](r.tx, table.Rounds, r.c.ID)
+	rounds, err := care.RecordsOf(r.tx, care.RoundsTable, r.c.ID)
 	if err != nil {
 		return spared, err
 	}
@@ -120,7 +120,7 @@ func (r *removal) doses(round roundRecord, goes func(care.Dose) bool) error {
 	if len(kept.Data.Doses) == 0 {
 		return r.remove(table.Rounds, string(round.ID))
 	}
-	return r.replace(table.Rounds, string(round.ID), taken, kept)
+	return r.replace(care.RoundsTable, string(round.ID), taken, kept)
 }
 
 func idOfLeftStop(of revocation.Retraction) string { return signID("stop", of.ID) }
@@ -136,7 +136,7 @@ func (r *removal) leaveStop(order medicineRecord, given roundRecord, steps []med
 	for _, other := range steps { // it must not hold back a true line of the same substance
 		stop.Data.Alongside = union(stop.Data.Alongside, []care.ID{other.Data.Line})
 	}
-	return put(r.tx, table.Medicines, r.c.ID, string(stop.ID), stop)
+	return put(r.tx, care.MedicinesTable, r.c.ID, string(stop.ID), stop)
 }
 
 // dropLeftStop is for a retraction that was undone.

@@ -7,8 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -124,7 +122,7 @@ func (s *careSnapshot) readOrders(f *caseTx) error {
 }
 
 func (s *careSnapshot) readDoses(f *caseTx) error {
-	rounds, err := records[care.Round](f.tx, table.Rounds, f.c.ID)
+	rounds, err := care.RecordsOf(f.tx, care.RoundsTable, f.c.ID)
 	for _, round := range rounds {
 		for _, d := range round.Data.Doses {
 			s.add(RemovedMedicine, round.ID, d.Medicine, d.Time, d.Step)
@@ -198,7 +196,7 @@ func (f *caseTx) fromOtherBalai(take func() error) error {
 	if err != nil {
 		return err
 	}
-	consents, err := stored.Rows[domain.Consent](f.tx, table.Consents, f.c.ID)
+	consents, err := domain.ConsentsTable.Rows(f.tx, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -259,7 +257,7 @@ func (f *caseTx) noteRemovals(id domain.CaseID, before careSnapshot) error {
 // tellOfVoidConsents has those told who got something from this balai under a consent that was entered in error.
 func (f *caseTx) tellOfVoidConsents(before []domain.Consent) error {
 	for _, c := range before {
-		now, err := stored.Row[domain.Consent](f.tx, table.Consents, f.c.ID, c.ID)
+		now, err := domain.ConsentsTable.Row(f.tx, f.c.ID, c.ID)
 		if err != nil {
 			return err
 		}

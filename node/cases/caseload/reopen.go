@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
@@ -59,7 +60,7 @@ func (f *caseTx) changeClosingStep(change func(*domain.HistoryEntry)) error {
 	for _, row := range slices.Backward(rows) {
 		if row.What == domain.WasClosed {
 			change(&row.HistoryEntry)
-			return put(f.tx, table.Steps, f.c.ID, row.ID, row)
+			return put(f.tx, timeline.StepsTable, f.c.ID, row.ID, row)
 		}
 	}
 	return err

@@ -1,9 +1,6 @@
 package caseload
 
-import (
-	"serasi/node/domain"
-	"serasi/node/domain/data/table"
-)
+import "serasi/node/domain"
 
 // What a node does again that has come back from an older state: see package revocation.
 
@@ -15,7 +12,7 @@ func (cs *Cases) RepeatWithdrawal(tx domain.Tx, id domain.CaseID, consent domain
 		return err
 	}
 	var c domain.Consent
-	if found, err := tx.Get(table.Consents, string(id), string(consent), &c); err != nil || !found {
+	if found, err := domain.ConsentsTable.Get(tx, id, consent, &c); err != nil || !found {
 		return err
 	}
 	isWithdrawn := !c.Withdrawn.IsZero() && !c.InError

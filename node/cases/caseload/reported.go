@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain/care/medchart"
 	"serasi/node/domain/copyrules"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/forms"
 )
 
@@ -48,12 +48,12 @@ func (cs *Cases) AddReport(tx domain.Tx, id domain.CaseID, source string, report
 		if fact := (care.ReportedFact{Source: source, Warning: text}); fact.Tells(f.isMoreConfidential) {
 			facts, text = append(facts, fact), discreetWarning(text)
 		}
-		if err := putNewRecord(f, table.Protections, care.ProtectionEntry{Warning: text, Source: source}); err != nil {
+		if err := putNewRecord(f, care.ProtectionsTable, care.ProtectionEntry{Warning: text, Source: source}); err != nil {
 			return err
 		}
 	}
 	for _, fact := range facts {
-		if err := putNewRecord(f, table.ReportedFacts, fact); err != nil {
+		if err := putNewRecord(f, care.ReportedFactsTable, fact); err != nil {
 			return err
 		}
 	}
@@ -65,7 +65,7 @@ func (cs *Cases) AddReport(tx domain.Tx, id domain.CaseID, source string, report
 	return f.Save(true)
 }
 
-func putNewRecord[T any](f *caseTx, t table.Name, data T) error {
+func putNewRecord[T any](f *caseTx, t stored.Table[care.Record[T]], data T) error {
 	r := newRecord(f, data)
 	return put(f.tx, t, f.c.ID, string(r.ID), r)
 }
@@ -85,7 +85,7 @@ func discreetWarning(text string) string {
 
 // askToCheckOnce is askToCheck, unless the case is closed or the lead has that task already.
 func (f *caseTx) askToCheckOnce() error {
-	tasks, err := records[care.Task](f.tx, table.Tasks, f.c.ID)
+	tasks, err := care.RecordsOf(f.tx, care.TasksTable, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func HasReports(tx domain.Tx, c domain.Case) (bool, error) {
 // reported returns the rows of the case itself, and the allergies of the other known cases, oldest first.
 func (p personFile) reported() (all []ReportedRecord, _ error) {
 	for i, c := range p.Known() {
-		rows, err := records[care.ReportedFact](p.Rows, table.ReportedFacts, c.ID)
+		rows, err := care.RecordsOf(p.Rows, care.ReportedFactsTable, c.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -185,7 +185,7 @@ func (b *Bundle) addReportedAllergies(p personFile) error {
 			continue
 		}
 		r.Case, r.Balai, r.Handoff = b.Case.ID, b.Balai, ""
-		if err := addRecord(b, table.ReportedFacts, r); err != nil {
+		if err := addRecord(b, care.ReportedFactsTable, r); err != nil {
 			return err
 		}
 	}

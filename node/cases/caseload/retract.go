@@ -75,12 +75,14 @@ type RetractionRow struct {
 	Exposure  *Exposure `json:"exposure,omitempty"`
 
 	Change       ChangeKind `json:"change,omitempty"`       // of an entry that is one
-	KeptVersions bool       `json:"keptVersions,omitempty"` // false in a row of an earlier release: see findLostRecords
+	KeptVersions bool       `json:"keptVersions,omitempty"` // false in a row of an earlier release: see FindLostRecords
 	Lost         bool       `json:"lost,omitempty"`         // more than the slip may have gone with it
 }
 
+var RetractionsTable = stored.Table[RetractionRow]{Name: table.Retractions}
+
 func (row RetractionRow) put(tx domain.Tx) error {
-	return put(tx, table.Retractions, row.Case, row.ID, row)
+	return put(tx, RetractionsTable, row.Case, row.ID, row)
 }
 
 // needsReview is false for a change that removed nothing, and for one that two people took back.
@@ -222,7 +224,7 @@ func (f *caseTx) checkLetterIsVoid(e FileEntry) error {
 	if e.Kind != table.Letters || e.Balai != f.cfg.Balai {
 		return nil
 	}
-	l, err := stored.Row[letter.Letter](f.tx, table.Letters, f.c.ID, e.ID)
+	l, err := letter.LettersTable.Row(f.tx, f.c.ID, e.ID)
 	if err == nil && l.State != letter.Dropped && l.Revoked.IsZero() {
 		return domain.Conflict.Because("drop this draft, or have the head revoke this letter; then mark it as entered in error")
 	}
@@ -351,7 +353,7 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 		row.Destroyed = true
 		return r, f.tx.Delete(table.RetractedRows, string(f.c.ID), row.ID)
 	}
-	held, failed := stored.Row[[]heldRow](f.tx, table.RetractedRows, f.c.ID, row.ID)
+	held, failed := retractedRowsTable.Row(f.tx, f.c.ID, row.ID)
 	for _, h := range r.held {
 		if !slices.ContainsFunc(held, h.isCopyOf) || slices.ContainsFunc(restored, h.isCopyOf) {
 			held = append(held, h)
@@ -360,7 +362,7 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 	if failed != nil {
 		return r, failed
 	}
-	return r, put(f.tx, table.RetractedRows, f.c.ID, row.ID, held)
+	return r, put(f.tx, retractedRowsTable, f.c.ID, row.ID, held)
 }
 
 // writeRetractionLine puts who, when and why into the history. It has the same id at every balai, and earlier releases show it too.
@@ -374,7 +376,7 @@ func (f *caseTx) writeRetractionLine(of revocation.Retraction) error {
 		s.ID, s.At, s.By, s.Balai = signID("undone", of.ID), of.Undone, f.by, f.cfg.Balai
 		s.Words = undoneLabel + ": " + title
 	}
-	return put(f.tx, table.Steps, f.c.ID, s.ID, s)
+	return put(f.tx, domain.StepsTable, f.c.ID, s.ID, s)
 }
 
 func tellsOfRetraction(s domain.HistoryEntry) bool {
@@ -394,7 +396,7 @@ func (r *removal) origin() (origin feature.EntryOrigin, _ error) {
 		}
 		texts = append(texts, h.quotableTexts()...)
 	}
-	letters, err := stored.Rows[letter.Letter](r.tx, table.Letters, r.c.ID)
+	letters, err := letter.LettersTable.Rows(r.tx, r.c.ID)
 	for _, l := range letters {
 		isQuoted := func(text string) bool { return quotes(l, text) }
 		isRetracted := r.of.Names(revocation.RefOf(table.Letters, string(l.ID)))

@@ -46,7 +46,7 @@ func (d *desk) tablesWith(word string) string {
 	var names []table.Name
 	for _, t := range table.All() {
 		rows := surely(stored.In(d.store.View, func(tx domain.Tx) ([]json.RawMessage, error) {
-			return stored.Where(tx, t.Name, func(row json.RawMessage) bool { return strings.Contains(string(row), word) })
+			return stored.JSON(t.Name).Where(tx, func(row json.RawMessage) bool { return strings.Contains(string(row), word) })
 		}))
 		if len(rows) > 0 {
 			names = append(names, t.Name)

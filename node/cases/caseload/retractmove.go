@@ -77,7 +77,7 @@ func (cs *Cases) planMove(ctx context.Context, by domain.Actor, id domain.CaseID
 		}
 		r.AlsoAbout(to.c.ID)
 		person, err1 := PersonForTeam(r, Assistance{cs: cs}.authorizer(), by, to.c)
-		original, err2 := stored.Row[domain.Document](r, table.Documents, id, entry.ID)
+		original, err2 := domain.DocumentsTable.Row(r, id, entry.ID)
 		m.target, m.original = MoveTarget{Case: to.c.ID, Number: to.c.Number, Name: person.Name()}, original
 		return cmp.Or(err1, err2)
 	})
@@ -172,7 +172,7 @@ func (m entryMove) carryOut(r *domain.GuardedTx, from entryUser, e FileEntry) er
 }
 
 func (m entryMove) copyDocument(from domain.CaseID, id string, to *caseTx, how additionMode) error {
-	d, err := stored.Need[domain.Document](to.tx, table.Documents, from, id, errNoEntry)
+	d, err := domain.DocumentsTable.Need(to.tx, from, id, errNoEntry)
 	if err != nil {
 		return err
 	}
@@ -180,14 +180,14 @@ func (m entryMove) copyDocument(from domain.CaseID, id string, to *caseTx, how a
 	d.At, d.By, d.Balai = to.now, to.by, to.cfg.Balai
 	d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
 	d.Sender, d.SentWith = "", "" // its sender knows it only in the other case
-	return put(to.tx, table.Documents, to.c.ID, string(d.ID), d)
+	return put(to.tx, domain.DocumentsTable, to.c.ID, string(d.ID), d)
 }
 
 // copyNote keeps the author and the day. A serious incident or an urgent note now marks the right person.
 func copyNote(from domain.CaseID, e FileEntry, to *caseTx, how additionMode) error {
 	sign := signID("raised", signID("incident", e.rows[len(e.rows)-1].Key))
-	n, err1 := stored.Need[domain.Note](to.tx, table.Notes, from, e.ID, errNoEntry)
-	mark, err2 := stored.Row[care.Record[danger.Entry]](to.tx, table.Dangers, from, sign)
+	n, err1 := domain.NotesTable.Need(to.tx, from, e.ID, errNoEntry)
+	mark, err2 := care.DangersTable.Row(to.tx, from, sign)
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}

@@ -33,10 +33,10 @@ type Exposure struct {
 // IsExposureOpen reports whether the lead of the case still has to look into a possible leak.
 func (row RetractionRow) IsExposureOpen() bool { return row.Exposure != nil && !row.Exposure.Checked }
 
-// clearEarlierMoves destroys what earlier moves left behind, and notes the possible leaks.
-func (cs *Cases) clearEarlierMoves(ctx context.Context) error {
+// ClearEarlierMoves destroys what earlier moves left behind, and notes the possible leaks.
+func ClearEarlierMoves(ctx context.Context, cs *Cases) error {
 	rows, err := stored.In(cs.cfg.Store.View, func(tx domain.Tx) ([]RetractionRow, error) {
-		return stored.Where(tx, table.Retractions, func(row RetractionRow) bool {
+		return RetractionsTable.Where(tx, func(row RetractionRow) bool {
 			return !row.MoveKnown && row.Balai == cs.cfg.Balai && len(row.Rows) > 0 && isMovableKind(row.Rows[0].Table)
 		})
 	})
@@ -55,7 +55,7 @@ func (cs *Cases) clearEarlierMoves(ctx context.Context) error {
 func isMovableKind(t table.Name) bool { return t == table.Notes || t == table.Documents }
 
 func noteEarlierMove(tx domain.Tx, id domain.CaseID, retraction string) error {
-	row, err := stored.Row[RetractionRow](tx, table.Retractions, id, retraction)
+	row, err := RetractionsTable.Row(tx, id, retraction)
 	if row.ID == "" { // erased since
 		return err
 	}
@@ -68,7 +68,7 @@ func noteEarlierMove(tx domain.Tx, id domain.CaseID, retraction string) error {
 		return row.put(tx)
 	}
 	from, err1 := domain.CaseOf(tx, id)
-	to, err2 := stored.Row[domain.Case](tx, table.Cases, target, target)
+	to, err2 := domain.CasesTable.Row(tx, target, target)
 	row.Moved, row.UndoAsked = row.InForce(), ""
 	if row.Moved && !row.ToReview {
 		row.Why = ""

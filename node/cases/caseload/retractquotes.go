@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/revocation"
@@ -82,7 +81,7 @@ func (r *removal) typedAnswers(h heldRow) (phrases []string) {
 	if json.Unmarshal(h.Row, &answer) != nil {
 		return nil
 	}
-	sheet, _ := stored.Row[forms.FormInstance](r.tx, table.FormSheets, r.c.ID, answer.Sheet)
+	sheet, _ := forms.FormSheetsTable.Row(r.tx, r.c.ID, answer.Sheet)
 	for _, other := range r.held { // the sheet may be taken out with its answers
 		if other.Table == table.FormSheets && other.ID == string(answer.Sheet) {
 			_ = json.Unmarshal(other.Row, &sheet)
@@ -107,7 +106,7 @@ func (u entryUser) quotingLetters(row RetractionRow) (list []QuotingLetter, _ er
 	if !u.reads || len(row.QuotedBy)+len(row.Origin.Letters) == 0 {
 		return nil, nil
 	}
-	letters, err := stored.Rows[letter.Letter](u.tx, table.Letters, u.c.ID)
+	letters, err := letter.LettersTable.Rows(u.tx, u.c.ID)
 	for _, l := range letters {
 		if row.IsQuotedBy(l) {
 			list = append(list, QuotingLetter{ID: l.ID, Number: l.Number, Balai: l.Balai, Valid: l.IsValid()})

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
@@ -81,7 +82,7 @@ func (u entryUser) show(row RetractionRow) (Retraction, error) {
 // knownRetractions are those that took something out here, and that the user may know of.
 // After a handover, one from elsewhere could tell where the person is now.
 func (u entryUser) knownRetractions() ([]RetractionRow, error) {
-	rows, err := stored.Rows[RetractionRow](u.tx, table.Retractions, u.c.ID)
+	rows, err := RetractionsTable.Rows(u.tx, u.c.ID)
 	return slices.DeleteFunc(rows, func(row RetractionRow) bool {
 		isElsewhere := u.c.State == domain.HandedOver && row.Balai != u.cfg.Balai && !row.ToReview
 		return row.Until.IsZero() || isElsewhere || !u.reads && !u.isInvolvedIn(row)
@@ -213,7 +214,7 @@ const whyOneOfMany = "Tindakan bersama dibatalkan. Satu pemeriksaan mewakili sem
 // MarkAsOneOfMany says that an entry, which the caller has just retracted in tx, was part of an action on many cases.
 // Only the retraction that stands for the others waits for the supervisor.
 func MarkAsOneOfMany(tx domain.Tx, id domain.CaseID, entry string, standsForAll bool) error {
-	rows, err := stored.Rows[RetractionRow](tx, table.Retractions, id)
+	rows, err := RetractionsTable.Rows(tx, id)
 	if err != nil {
 		return err
 	}
@@ -241,7 +242,7 @@ func (f *caseTx) applyUndo(row *RetractionRow, fact feature.Retracted) error {
 // putBack stores row, which is undone. What another retraction names too goes into that one's hold.
 func (f *caseTx) putBack(row *RetractionRow) error {
 	row.Case, row.Handoff = f.c.ID, f.OutgoingTransfer()
-	held, err := stored.Row[[]heldRow](f.tx, table.RetractedRows, f.c.ID, row.ID)
+	held, err := retractedRowsTable.Row(f.tx, f.c.ID, row.ID)
 	if err != nil {
 		return err
 	}
@@ -271,11 +272,11 @@ func (f *caseTx) putBack(row *RetractionRow) error {
 
 func (f *caseTx) putRowBack(h heldRow) error {
 	if h.Table == table.Circle { // the same person may have been listed again since, with a ban
-		if listed, err := f.tx.Get(h.Table, string(f.c.ID), h.ID, new(struct{})); listed || err != nil {
+		if listed, err := stored.Has(f.tx, h.Table, f.c.ID, h.ID); listed || err != nil {
 			return err
 		}
 	}
-	return put(f.tx, h.Table, f.c.ID, h.ID, h.Row)
+	return put(f.tx, stored.JSON(h.Table), f.c.ID, h.ID, h.Row)
 }
 
 func (f *caseTx) putClaimBack(h heldRow) error {
@@ -290,18 +291,18 @@ func (f *caseTx) putClaimBack(h heldRow) error {
 // putStepBack keeps a day that was corrected since.
 func (f *caseTx) putStepBack(h heldRow) error {
 	var before stepRow
-	now, err := stored.Row[stepRow](f.tx, h.Table, f.c.ID, h.ID)
+	now, err := timeline.StepsTable.Row(f.tx, f.c.ID, h.ID)
 	if err := cmp.Or(err, json.Unmarshal(h.Row, &before)); err != nil || now.ID == "" {
 		return err
 	}
 	now.Words, now.Changes = before.Words, before.Changes
-	return put(f.tx, h.Table, f.c.ID, h.ID, now)
+	return put(f.tx, timeline.StepsTable, f.c.ID, h.ID, now)
 }
 
 // putDosesBack keeps the doses that were written into the round since.
 func (f *caseTx) putDosesBack(h heldRow) error {
 	var round care.Record[care.Round]
-	now, err := stored.Row[care.Record[care.Round]](f.tx, h.Table, f.c.ID, h.ID)
+	now, err := care.RoundsTable.Row(f.tx, f.c.ID, h.ID)
 	if err := cmp.Or(err, json.Unmarshal(h.Row, &round)); err != nil {
 		return err
 	}
@@ -317,7 +318,7 @@ func (f *caseTx) putDosesBack(h heldRow) error {
 		now.Version++
 		round = now
 	}
-	return put(f.tx, h.Table, f.c.ID, h.ID, round)
+	return put(f.tx, care.RoundsTable, f.c.ID, h.ID, round)
 }
 
 // putStayBack takes the bed again. If that or the person is no longer free, the stay comes back as ended.
@@ -341,7 +342,7 @@ func (f *caseTx) putStayBack(h heldRow) error {
 			stay.Data.Until, stay.Data.Left, stay.Data.Away = stay.Data.From, "pindah kamar", nil
 		}
 	}
-	return put(f.tx, h.Table, f.c.ID, h.ID, stay)
+	return put(f.tx, care.StaysTable, f.c.ID, h.ID, stay)
 }
 
 // putProvisionBack says so if the workshop has withdrawn the order meanwhile, as it does for a device that is gone.
@@ -351,7 +352,7 @@ func (f *caseTx) putProvisionBack(h heldRow) error {
 		return err
 	}
 	if order := &provision.Data.Order; order.ID != "" && (order.State == "queued" || order.State == "taken") {
-		placed, err := f.tx.Get(table.PlacedOrders, domain.NodeOwner, order.ID, new(struct{}))
+		placed, err := stored.Has(f.tx, table.PlacedOrders, domain.NodeOwner, order.ID)
 		if err != nil {
 			return err
 		}
@@ -359,7 +360,7 @@ func (f *caseTx) putProvisionBack(h heldRow) error {
 			order.State = "withdrawn"
 		}
 	}
-	return put(f.tx, h.Table, f.c.ID, h.ID, provision)
+	return put(f.tx, care.ProvisionsTable, f.c.ID, h.ID, provision)
 }
 
 // SweepRetracted destroys the content that can no longer be brought back, except under a legal hold.
@@ -368,7 +369,7 @@ func (cs *Cases) SweepRetracted(ctx context.Context) error {
 		return nil
 	}
 	due, err := stored.In(cs.cfg.Store.View, func(tx domain.Tx) ([]RetractionRow, error) {
-		return stored.Where(tx, table.Retractions, cs.isDueForDestruction)
+		return RetractionsTable.Where(tx, cs.isDueForDestruction)
 	})
 	for _, row := range due {
 		var blobs []string
@@ -393,12 +394,12 @@ func (cs *Cases) isDueForDestruction(row RetractionRow) bool {
 
 // destroyHeldRows returns the blobs that no row names any more.
 func (cs *Cases) destroyHeldRows(tx domain.Tx, id domain.CaseID, retraction string) ([]string, error) {
-	row, err := stored.Row[RetractionRow](tx, table.Retractions, id, retraction)
+	row, err := RetractionsTable.Row(tx, id, retraction)
 	if err != nil || !cs.isDueForDestruction(row) || isOnLegalHold(tx, id) {
 		return nil, err
 	}
 	f, err1 := cs.loadCase(tx, id, "")
-	held, err2 := stored.Row[[]heldRow](tx, table.RetractedRows, id, row.ID)
+	held, err2 := retractedRowsTable.Row(tx, id, row.ID)
 	if err := cmp.Or(err1, err2); err != nil {
 		return nil, err
 	}
@@ -422,7 +423,7 @@ func blobsOf(held []heldRow) (names []string) {
 }
 
 func retractedFiles(tx domain.Tx, keep func(string)) error {
-	return stored.All(tx, table.RetractedRows, func(_, _ string, held []heldRow) error {
+	return retractedRowsTable.All(tx, func(_, _ string, held []heldRow) error {
 		for _, name := range blobsOf(held) {
 			keep(name)
 		}

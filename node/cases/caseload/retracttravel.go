@@ -45,7 +45,7 @@ func (f *caseTx) applyAsNode(row *RetractionRow, fact feature.Retracted) error {
 
 // rowFor returns the row of a retraction as it should be from now on, and whether that differs from what is stored.
 func (f *caseTx) rowFor(heard revocation.Retraction) (_ RetractionRow, isNews bool, _ error) {
-	row, err := stored.Row[RetractionRow](f.tx, table.Retractions, f.c.ID, heard.ID)
+	row, err := RetractionsTable.Row(f.tx, f.c.ID, heard.ID)
 	if row.ID == "" {
 		return RetractionRow{Retraction: heard, Case: f.c.ID}, len(heard.Rows) > 0, err
 	}
@@ -151,7 +151,7 @@ func (m *merger) retractions(list []revocation.Retraction) error {
 
 // enforceRetractions runs every retraction of the case again. The caller saves the case.
 func (f *caseTx) enforceRetractions(restored []heldRow) error {
-	rows, err := stored.Rows[RetractionRow](f.tx, table.Retractions, f.c.ID)
+	rows, err := RetractionsTable.Rows(f.tx, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -179,7 +179,7 @@ func (f *caseTx) enforceRetractions(restored []heldRow) error {
 
 // RetractedDuring returns the retractions and undos since a case was sealed for a transfer.
 func RetractedDuring(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (facts []feature.Retracted, _ error) {
-	rows, err := stored.Rows[RetractionRow](tx, table.Retractions, id)
+	rows, err := RetractionsTable.Rows(tx, id)
 	rows = slices.DeleteFunc(rows, func(row RetractionRow) bool { return row.Handoff != h })
 	if len(rows) == 0 {
 		return nil, err
@@ -192,7 +192,7 @@ func RetractedDuring(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (facts 
 }
 
 func readRetraction(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
-	r, err := stored.Row[revocation.Retraction](tx, table.Retractions, e.Owner, e.ID)
+	r, err := revocation.RetractionsTable.Row(tx, e.Owner, e.ID)
 	if r.ID != "" && r.InForce() {
 		says = r.Encode()
 	}
@@ -241,7 +241,7 @@ func (r *removal) askAboutMergedAllergies() error {
 	if r.of.Rows[0].Table != table.Allergies || isOver(r.c) {
 		return nil
 	}
-	lists, err := stored.Rows[json.RawMessage](r.tx, table.Allergies, r.c.ID)
+	lists, err := stored.JSON(table.Allergies).Rows(r.tx, r.c.ID)
 	if !slices.ContainsFunc(lists, func(list json.RawMessage) bool { return len(textsAt(list, "data.replaces")) > 0 }) {
 		return err
 	}
@@ -281,7 +281,7 @@ func lastStepHere(tx domain.Tx, c domain.Case, here domain.BalaiCode, what strin
 	if c.From == "" {
 		return last, nil
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	for _, s := range steps {
 		if at := cmp.Or(s.Written, s.At); s.What == what && s.Balai == here && at.After(last) {
 			last = at

@@ -78,21 +78,23 @@ type reviewRow struct {
 	ChartRestored time.Time `json:"chartRestored,omitzero"` // see ChartRestoredAt
 }
 
+var reviewsTable = stored.Table[reviewRow]{Name: table.Reviews}
+
 func reviewRowOf(tx domain.Tx, id domain.CaseID) (reviewRow, error) {
-	return stored.Row[reviewRow](tx, table.Reviews, id, id)
+	return reviewsTable.Row(tx, id, id)
 }
 
 func (f *caseTx) changeReview(change func(*reviewRow)) error {
 	var row reviewRow
 	id := string(f.c.ID)
-	found, err := f.tx.Get(table.Reviews, id, id, &row)
+	found, err := reviewsTable.Get(f.tx, id, id, &row)
 	if err != nil {
 		return err
 	}
 	change(&row)
 	switch {
 	case row.Closure != nil || len(row.SentBack)+len(row.FollowUps)+len(row.Removals) > 0 || !row.ChartRestored.IsZero():
-		return put(f.tx, table.Reviews, f.c.ID, id, row)
+		return put(f.tx, reviewsTable, f.c.ID, id, row)
 	case found:
 		return f.tx.Delete(table.Reviews, id, id)
 	}
@@ -124,11 +126,11 @@ func ReviewOf(tx domain.Tx, id domain.CaseID) (CaseReview, error) {
 func (s SentBack) stands(tx domain.Tx, id domain.CaseID) (bool, error) {
 	switch s.Subject {
 	case ReviewPlan:
-		all, err := records[care.Plan](tx, table.Plans, id)
+		all, err := care.RecordsOf(tx, care.PlansTable, id)
 		draft := care.PlanOf(all).Draft
 		return draft != nil && draft.ID == s.Plan, err
 	case ReviewAssessment:
-		sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
+		sheets, err := forms.FormSheetsTable.Rows(tx, id)
 		rejected, _ := domain.First(sheets, func(sheet forms.FormInstance) bool { return sheet.ID == s.Sheet })
 		replaces := func(sheet forms.FormInstance) bool {
 			code, _, _, _ := sheet.Form.Split()

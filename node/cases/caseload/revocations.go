@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/revocation"
@@ -60,7 +59,7 @@ func (cs *Cases) applyInCase(apply func(*caseTx, revocation.Effect) error) func(
 }
 
 func readOptOut(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
-	all, err := care.RecordsOf[care.TracingWish](tx, table.TracingWishes, domain.CaseID(e.Owner))
+	all, err := care.RecordsOf(tx, care.TracingWishesTable, domain.CaseID(e.Owner))
 	if len(all) > 0 && all[len(all)-1].Data.Unwilling {
 		says = revocation.Ended
 	}
@@ -68,7 +67,7 @@ func readOptOut(tx domain.Tx, e revocation.Effect) (says string, known bool, err
 }
 
 func (f *caseTx) applyOptOut(revocation.Effect) error {
-	all, err := care.RecordsOf[care.TracingWish](f.tx, table.TracingWishes, f.c.ID)
+	all, err := care.RecordsOf(f.tx, care.TracingWishesTable, f.c.ID)
 	if err != nil {
 		return err
 	}
@@ -82,7 +81,7 @@ func (f *caseTx) applyOptOut(revocation.Effect) error {
 			optOut.Written = newest.Written.Add(1)
 		}
 	}
-	if err := saveRecord(f, table.TracingWishes, optOut); err != nil {
+	if err := saveRecord(f, care.TracingWishesTable, optOut); err != nil {
 		return err
 	}
 	return f.recordAsNode("tracing wish")
@@ -90,7 +89,7 @@ func (f *caseTx) applyOptOut(revocation.Effect) error {
 
 func readBan(tx domain.Tx, e revocation.Effect) (string, bool, error) {
 	var row care.Record[care.RelatedPerson]
-	known, err := tx.Get(table.Circle, e.Owner, e.ID, &row)
+	known, err := care.CircleTable.Get(tx, e.Owner, e.ID, &row)
 	var says []string
 	if row.Data.Barred {
 		says = append(says, saysBarred)
@@ -123,7 +122,7 @@ func readIntakeBans(tx domain.Tx, e revocation.Effect) (string, bool, error) {
 
 // everBarredInForm saves a node that starts from reading all forms of all cases.
 func everBarredInForm(tx domain.Tx, owner string) (barred bool, err error) {
-	err = tx.Each(table.FormAnswers, owner, "", func(id string, decode func(any) error) (bool, error) {
+	err = forms.FormAnswersTable.Scan(tx, owner, "", func(id string, decode func(*forms.SavedSection) error) (bool, error) {
 		if !isFamilyAnswer(id) {
 			return true, nil
 		}
@@ -181,8 +180,8 @@ func (b ban) onto(d care.RelatedPersonDetails) care.RelatedPersonDetails {
 }
 
 func (f *caseTx) applyBans(e revocation.Effect) error {
-	rows, err1 := records[care.RelatedPerson](f.tx, table.Circle, f.c.ID)
-	consents, err2 := stored.Rows[domain.Consent](f.tx, table.Consents, f.c.ID)
+	rows, err1 := care.RecordsOf(f.tx, care.CircleTable, f.c.ID)
+	consents, err2 := domain.ConsentsTable.Rows(f.tx, f.c.ID)
 	intake, err3 := intakePeopleOf(f.tx, f.c, domain.Indonesian, seesAll)
 	if err := cmp.Or(err1, err2, err3); err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 )
 
@@ -44,7 +45,7 @@ func (w *ward) worklist(by domain.Actor, filter string) (ids []domain.CaseID) {
 	}
 }
 
-func (w *ward) missedContacts(by domain.Actor) []tasklist.TaskItem {
+func (w *ward) missedContacts(by domain.Actor) []todo.TaskItem {
 	return surely(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{Kind: tasklist.MissedContact})).Items
 }
 
@@ -55,7 +56,7 @@ func TestAPersonAtRiskComesFirstInEveryList(t *testing.T) {
 	w.at(w.now().AddDate(0, 0, 20))
 
 	tasks := surely(w.taskIndex.TaskItems(ctx, w.lead, tasklist.TaskQuery{})).Items
-	own := slices.IndexFunc(tasks, func(e tasklist.TaskItem) bool { return e.Case != w.c.ID })
+	own := slices.IndexFunc(tasks, func(e todo.TaskItem) bool { return e.Case != w.c.ID })
 	for i, e := range tasks {
 		if e.AtRisk != (e.Case == w.c.ID) || e.AtRisk != (i < own) || e.Missed != (i == 0) {
 			t.Errorf("task %d is %+v", i, e)

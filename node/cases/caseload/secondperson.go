@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -42,7 +41,7 @@ func (u entryUser) agreeOrAsk(e FileEntry) (agreed bool, _ error) {
 
 // declineRequest ends a request to take an entry back, for whoever asked and for a supervisor. It reports whether id names one.
 func (u entryUser) declineRequest(id string) (found bool, _ error) {
-	changes, err := stored.Rows[KeptChange](u.tx, table.Changes, u.c.ID)
+	changes, err := ChangesTable.Rows(u.tx, u.c.ID)
 	change, found := domain.First(changes, func(c KeptChange) bool { return c.Asked != nil && c.Asked.Entry == id })
 	if !found {
 		return false, err

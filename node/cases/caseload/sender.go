@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/forms"
@@ -39,8 +40,10 @@ func senderKey(number string) string {
 
 // IndexSenderNumber lets a search for the number find the case.
 func IndexSenderNumber(tx domain.Tx, id domain.CaseID, number string) error {
-	return put(tx, table.SenderNumbers, domain.NodeOwner, senderKey(number)+string(id), id)
+	return put(tx, senderNumbersTable, domain.NodeOwner, senderKey(number)+string(id), id)
 }
+
+var senderNumbersTable = stored.Table[domain.CaseID]{Name: table.SenderNumbers}
 
 func senderNumbersIn(a forms.SavedSection) []string {
 	if a.Section != sectionReception {
@@ -60,7 +63,7 @@ func indexSenderNumbers(tx domain.Tx, a forms.SavedSection) (err error) {
 
 // putAnswer writes an answer to a form, and lets a search find the sender's numbers in it.
 func (f *caseTx) PutAnswer(a forms.SavedSection) error {
-	if err := put(f.tx, table.FormAnswers, a.Case, a.RowID(), a); err != nil {
+	if err := put(f.tx, forms.FormAnswersTable, a.Case, a.RowID(), a); err != nil {
 		return err
 	}
 	return indexSenderNumbers(f.tx, a)
@@ -69,7 +72,7 @@ func (f *caseTx) PutAnswer(a forms.SavedSection) error {
 // senderNumbersOf returns the numbers in the latest answer of form F1.
 func senderNumbersOf(tx domain.Tx, id domain.CaseID) ([]string, error) {
 	var latest forms.SavedSection
-	err := tx.Each(table.FormAnswers, string(id), "", func(row string, decode func(any) error) (bool, error) {
+	err := forms.FormAnswersTable.Scan(tx, id, "", func(row string, decode func(*forms.SavedSection) error) (bool, error) {
 		if !strings.Contains(row, "."+sectionReception+".") {
 			return true, nil
 		}
@@ -89,7 +92,7 @@ func (cs *Cases) findWithSenderNumber(tx domain.Tx, q domain.Query) (ids []domai
 		return cs.cfg.Index.Find(q), "", nil
 	}
 	key := senderKey(q.Text)
-	err = tx.Each(table.SenderNumbers, domain.NodeOwner, key, func(row string, _ func(any) error) (bool, error) {
+	err = stored.EachID(tx, table.SenderNumbers, domain.NodeOwner, key, func(row string) (bool, error) {
 		id, same := strings.CutPrefix(row, key)
 		if same {
 			ids = append(ids, domain.CaseID(id))
@@ -178,7 +181,7 @@ func (cs *Cases) addOutsideNote(f *caseTx, n domain.Note) (err error) {
 	if err := domain.JoinFieldErrors(n.Check()...); err != nil {
 		return err
 	}
-	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+	if err := put(f.tx, domain.NotesTable, f.c.ID, string(n.ID), n); err != nil {
 		return err
 	}
 	return f.Save(true)

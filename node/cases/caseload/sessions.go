@@ -71,7 +71,7 @@ func (a Assistance) RecordSession(ctx context.Context, by domain.Actor, id domai
 			return err
 		}
 		s, err1 := f.serviceOf(by, in)
-		all, err2 := records[care.Service](f.tx, table.Services, id)
+		all, err2 := care.RecordsOf(f.tx, care.ServicesTable, id)
 		if err := cmp.Or(err1, err2); err != nil {
 			return err
 		}
@@ -89,8 +89,8 @@ func (a Assistance) RecordSession(ctx context.Context, by domain.Actor, id domai
 func (f *caseTx) serviceOf(by domain.Actor, in Session) (care.Service, error) {
 	s := care.Service{Day: cmp.Or(in.Day, f.day(f.now)), Goal: in.Goal, Provider: by.Name, Remark: strings.TrimSpace(in.Remark)}
 	as, err1 := f.Assistance().authorizer().ProfessionIn(f.tx, by, f.c.ID)
-	plans, err2 := records[care.Plan](f.tx, table.Plans, f.c.ID)
-	stays, err3 := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	plans, err2 := care.RecordsOf(f.tx, care.PlansTable, f.c.ID)
+	stays, err3 := care.RecordsOf(f.tx, care.StaysTable, f.c.ID)
 	if err := errors.Join(err1, err2, err3); err != nil {
 		return s, err
 	}
@@ -141,7 +141,7 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 		if s.Item != "" && s.Amount == 0 {
 			s.Amount, s.Unit = r.Data.Amount, r.Data.Unit
 		}
-		err := updateRecord(f, table.Services, &r, r.Version, s)
+		err := updateRecord(f, care.ServicesTable, &r, r.Version, s)
 		return r, err
 	}
 	sameDay := slices.DeleteFunc(all, func(r care.Record[care.Service]) bool {
@@ -152,7 +152,7 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 	}
 	if r, found := domain.First(sameDay, func(r care.Record[care.Service]) bool { return bare(r.Data) && changeable(r) }); found && !in.Again {
 		s.Course = r.Data.Course
-		err := updateRecord(f, table.Services, &r, r.Version, s)
+		err := updateRecord(f, care.ServicesTable, &r, r.Version, s)
 		return r, err
 	}
 	r := newRecord(f, s)
@@ -161,7 +161,7 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 			domain.FieldError{Field: "again", Words: "this is recorded for that day already; say so if it was a further session"},
 		)
 	}
-	return r, saveRecord(f, table.Services, r)
+	return r, saveRecord(f, care.ServicesTable, r)
 }
 
 var errNoSession = domain.NotFound.Because("there is no such session of yours")
@@ -180,7 +180,7 @@ func (a Assistance) TakeBackSession(ctx context.Context, by domain.Actor, id dom
 
 func (f *caseTx) takeBackSession(by domain.Actor, row care.ID) error {
 	var r care.Record[care.Service]
-	found, err := f.tx.Get(table.Services, string(f.c.ID), string(row), &r)
+	found, err := care.ServicesTable.Get(f.tx, f.c.ID, row, &r)
 	switch err = cmp.Or(err, f.c.Editable()); {
 	case err != nil:
 		return err
@@ -207,8 +207,8 @@ const briefSessions = 12
 // addWork gives b the open goals of the approved plan that its reader works on, without the problem
 // that each is about, and the newest sessions of the reader's profession.
 func (a Assistance) addWork(tx domain.Tx, by domain.Actor, b *Brief) error {
-	plans, err1 := records[care.Plan](tx, table.Plans, b.Case)
-	services, err2 := records[care.Service](tx, table.Services, b.Case)
+	plans, err1 := care.RecordsOf(tx, care.PlansTable, b.Case)
+	services, err2 := care.RecordsOf(tx, care.ServicesTable, b.Case)
 	if err := errors.Join(err1, err2); err != nil {
 		return err
 	}

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -17,18 +17,13 @@ import (
 // doubles, under the first case. The later ones named that case in Case.Home.
 
 // SplitSharedPersons puts each claim and verdict of an older folder or backup under its case. It
-// must be done before any case is read, does its work once, and goes on where it was cut short.
+// must be done before any case is read, and goes on where it was cut short.
 // A person with a row that does not open is left as they are: none of their cases opens either.
 func SplitSharedPersons(ctx context.Context, store domain.Store, here domain.BalaiCode) error {
-	const doneRow = "claims under cases" // in Settings, so that it is in backups
-	var done bool
 	later := map[domain.CaseID]domain.Case{} // one for each first case
 	var judged []domain.CaseID
 	err := store.View(func(tx domain.Tx) error {
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, doneRow, &done); done || err != nil {
-			return err
-		}
-		if err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		if err := domain.CasesTable.ScanAll(tx, func(_, _ string, decode func(*domain.Case) error) (bool, error) {
 			var c domain.Case
 			if decode(&c) == nil && c.Home != "" { // doctor tells of damage
 				later[c.Home] = c
@@ -37,12 +32,12 @@ func SplitSharedPersons(ctx context.Context, store domain.Store, here domain.Bal
 		}); err != nil {
 			return err
 		}
-		return tx.All(table.Decisions, func(owner, _ string, _ func(any) error) (bool, error) {
+		return stored.AllIDs(tx, table.Decisions, func(owner, _ string) (bool, error) {
 			judged = append(judged, domain.CaseID(owner))
 			return true, nil
 		})
 	})
-	if done || err != nil {
+	if err != nil {
 		return err
 	}
 	inBatches := func(ids []domain.CaseID, f func(domain.Tx, domain.CaseID) error) {
@@ -65,16 +60,13 @@ func SplitSharedPersons(ctx context.Context, store domain.Store, here domain.Bal
 	if err == nil {
 		inBatches(slices.Compact(judged), moveDecisions)
 	}
-	if err != nil {
-		return fmt.Errorf("put claims under their cases: %w", err)
-	}
-	return store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Settings, domain.NodeOwner, doneRow, true) })
+	return err
 }
 
 // oldEpisodes reads the row under a first case and the cases that it lists. It returns no cases if
 // one of them does not open.
 func oldEpisodes(tx domain.Tx, first domain.CaseID, who domain.PersonID) (shared domain.Person, cases []domain.Case) {
-	if _, err := tx.Get(table.Persons, string(first), string(who), &shared); err != nil {
+	if _, err := domain.PersonsTable.Get(tx, first, who, &shared); err != nil {
 		return shared, nil
 	}
 	for _, id := range shared.Cases {
@@ -122,10 +114,10 @@ func splitPerson(tx domain.Tx, first domain.CaseID, who domain.PersonID, here do
 				return c.Kind == domain.DetailAlias || c.At.After(e.Case.Opened)
 			})})
 		}
-		if err := put(tx, table.Persons, e.Case.ID, string(who), e.Own); err != nil {
+		if err := put(tx, domain.PersonsTable, e.Case.ID, string(who), e.Own); err != nil {
 			return err
 		}
-		if err := put(tx, table.Cases, e.Case.ID, string(e.Case.ID), e.Case); err != nil {
+		if err := put(tx, domain.CasesTable, e.Case.ID, string(e.Case.ID), e.Case); err != nil {
 			return err
 		}
 	}
@@ -135,7 +127,7 @@ func splitPerson(tx domain.Tx, first domain.CaseID, who domain.PersonID, here do
 // moveDecisions moves the verdicts that lie under a first case by the id of the other person. Both
 // rows of a pair come to the same guess.
 func moveDecisions(tx domain.Tx, first domain.CaseID) error {
-	return tx.Each(table.Decisions, string(first), "", func(id string, decode func(any) error) (bool, error) {
+	return domain.DecisionsTable.Scan(tx, first, "", func(id string, decode func(*domain.PairDecision) error) (bool, error) {
 		var d domain.PairDecision
 		opens := decode(&d) == nil
 		other := slices.Index(d.Persons[:], domain.PersonID(id))
@@ -150,7 +142,7 @@ func moveDecisions(tx domain.Tx, first domain.CaseID) error {
 		if err := tx.Delete(table.Decisions, string(first), id); err != nil {
 			return true, err
 		}
-		return true, put(tx, table.Decisions, d.Cases[1-other], string(d.Cases[other]), d)
+		return true, put(tx, domain.DecisionsTable, d.Cases[1-other], string(d.Cases[other]), d)
 	})
 }
 

@@ -111,7 +111,7 @@ func TestOldClaimsGoToTheirCases(t *testing.T) {
 							t.Errorf("case %s with home %q has %v, want %v", id, c.Home, got, want)
 						}
 					}
-					return tx.Delete(table.Settings, domain.NodeOwner, "claims under cases")
+					return nil
 				}))
 			}
 		})

@@ -2,8 +2,8 @@ package caseload
 
 import (
 	"serasi/node/cases/caseload/internal/stagework"
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // followWork takes the case forward as far as its work goes. Every write to a case passes here.
@@ -37,7 +37,7 @@ func (f *caseTx) followWork() error {
 		} else {
 			s.Written = f.now
 		}
-		if err := put(f.tx, table.Steps, f.c.ID, s.ID, stepRow{HistoryEntry: s, ByWork: true}); err != nil {
+		if err := put(f.tx, timeline.StepsTable, f.c.ID, s.ID, stepRow{HistoryEntry: s, ByWork: true}); err != nil {
 			return err
 		}
 	}

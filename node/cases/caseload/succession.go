@@ -8,8 +8,6 @@ import (
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/feature"
 )
@@ -37,7 +35,11 @@ func SuccessionOf(tx domain.Tx, c domain.Case) (*Succession, error) {
 		s.Ended, s.Reason = c.Ended, c.Reason
 	}
 	person, personErr := disclosure.Of(tx, c.ID)
-	restriction, restrictionErr := stored.Row[*privacy.Restriction](tx, table.Limits, c.ID, c.ID)
+	restriction := new(privacy.Restriction)
+	isRestricted, restrictionErr := privacy.LimitsTable.Get(tx, c.ID, c.ID, restriction)
+	if !isRestricted {
+		restriction = nil
+	}
 	hold, holdErr := privacy.FirstHold(tx, c.ID)
 	if restriction == nil && person.Restricted { // the case in which the person asked may move days later
 		restriction = &privacy.Restriction{Since: c.Changed, Why: privacy.RestrictedThere}
@@ -106,12 +108,12 @@ func (f *caseTx) noteSuccession(h domain.HandoffID, s *Succession) error {
 		return err
 	}
 	l.Succession = &Succession{Opened: s.Opened, Ended: s.Ended, Reason: s.Reason}
-	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), l)
+	return put(f.tx, CaseHandoffsTable, f.c.ID, string(h), l)
 }
 
 // lateSuccession is for the addenda of a merger's transfer: a restriction may have come after the file was packed.
 func lateSuccession(tx domain.Tx, c domain.Case, h domain.HandoffID) (*Succession, error) {
-	l, err := stored.Row[HandoffLink](tx, table.CaseHandoffs, c.ID, h)
+	l, err := CaseHandoffsTable.Row(tx, c.ID, h)
 	if err != nil || l.Succession == nil || l.Stage != linkGone {
 		return nil, err
 	}
@@ -129,7 +131,7 @@ func (m *merger) succession(h domain.HandoffID, s *Succession) error {
 		return err
 	}
 	for _, holder := range s.Holders {
-		if err := m.addIfMissing(table.Holders, linkDigest(string(holder.Holder), holder.Way, holder.Ref), holder); err != nil {
+		if err := m.addIfMissing(feature.HoldersTable, linkDigest(string(holder.Holder), holder.Way, holder.Ref), holder); err != nil {
 			return err
 		}
 	}
@@ -145,7 +147,7 @@ func (m *merger) succession(h domain.HandoffID, s *Succession) error {
 func (m *merger) inheritStanding(s *Succession) (err error) {
 	id := m.c.ID
 	if r := s.Restriction; r != nil {
-		err = m.addIfMissing(table.Limits, string(id), privacy.Restriction{Case: id, Since: r.Since, Why: r.Why, Source: r.Source})
+		err = m.addIfMissing(privacy.LimitsTable, string(id), privacy.Restriction{Case: id, Since: r.Since, Why: r.Why, Source: r.Source})
 		if err != nil {
 			return err
 		}
@@ -175,7 +177,7 @@ func stayBeforeMerger(tx domain.Tx, c domain.Case, here domain.BalaiCode) (merge
 	if c.From == "" || c.State != domain.Open && c.State != domain.OnOffer {
 		return false, care.Stay{}, nil
 	}
-	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, c.ID)
+	links, err := CaseHandoffsTable.Rows(tx, c.ID)
 	if err != nil {
 		return false, care.Stay{}, err
 	}
@@ -188,7 +190,7 @@ func stayBeforeMerger(tx domain.Tx, c domain.Case, here domain.BalaiCode) (merge
 	if last.Succession == nil {
 		return false, care.Stay{}, nil
 	}
-	stays, err := records[care.Stay](tx, table.Stays, c.ID)
+	stays, err := care.RecordsOf(tx, care.StaysTable, c.ID)
 	if err != nil {
 		return false, care.Stay{}, err
 	}

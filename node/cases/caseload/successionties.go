@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A Tie is what a merged balai has stored between a case and another of its cases. Both carry it, and the one that
@@ -19,11 +17,11 @@ type Tie struct {
 
 // TiesOf returns the ties of a case. tx must be the node's own, so that those to confidential cases move too.
 func TiesOf(tx domain.Tx, c domain.Case) ([]Tie, error) {
-	decisions, err := stored.Rows[domain.PairDecision](tx, table.Decisions, c.ID)
+	decisions, err := domain.DecisionsTable.Rows(tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
-	relations, err := stored.Rows[Relation](tx, table.Relations, c.ID)
+	relations, err := RelationsTable.Rows(tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +73,7 @@ func (m *merger) restoreTie(t Tie) error {
 	if err != nil || !known || id == m.c.ID {
 		return err
 	}
-	other, err := stored.Row[domain.Case](m.tx, table.Cases, id, id)
+	other, err := domain.CasesTable.Row(m.tx, id, id)
 	if err != nil || other.From != m.from {
 		return err
 	}
@@ -91,11 +89,10 @@ func (m *merger) restoreTie(t Tie) error {
 	if t.Judgement == nil || other.Person == m.c.Person {
 		return nil
 	}
-	have, err := stored.Row[domain.PairDecision](m.tx, table.Decisions, m.c.ID, id)
+	have, err := domain.DecisionsTable.Row(m.tx, m.c.ID, id)
 	if err != nil || have.Verdict != "" && !have.At.Before(t.Judgement.At) {
 		return err
 	}
-	m.tx.After(func() { m.taskIndex.Changed(id) })
 	// No event is raised: what followed from the verdict at the merged balai has come with the two files.
 	_, err = m.judge(other, domain.Judgement{Verdict: t.Judgement.Verdict, Why: t.Judgement.Why, At: t.Judgement.At})
 	return err

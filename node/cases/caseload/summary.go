@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/copyrules"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -45,7 +44,7 @@ func (cs *Cases) SummaryIn(r *domain.GuardedTx, by domain.Actor, c domain.Case, 
 	filled, err1 := answersFor(r, c, sees)
 	person, err2 := domain.PersonFor(r, cs.authorizer, by, c)
 	contacts, err3 := cs.contacts(r, by, c, lang, sees)
-	stays, err4 := records[care.Stay](r, table.Stays, c.ID)
+	stays, err4 := care.RecordsOf(r, care.StaysTable, c.ID)
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {
 		return Summary{}, err
 	}

@@ -9,8 +9,8 @@ import (
 	"unicode"
 
 	"serasi/node/cases/caseload/internal/backfill"
+	"serasi/node/cases/caseload/internal/formdrafts"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
@@ -21,18 +21,16 @@ func (cs *Cases) tableHooks() []feature.TableHooks {
 		{
 			Table:  table.Drafts,
 			Label:  domain.Label{ID: "Isian yang belum disimpan", EN: "A form that was not saved"},
-			Search: feature.Each(table.Drafts, cs.aboutDraft),
+			Search: feature.Each(formdrafts.DraftsTable, cs.aboutDraft),
 			Sweep:  func(ctx context.Context) error { _, err := cs.Drafts().Sweep(ctx); return err },
 		},
-		{Table: table.BedNights, Mend: cs.noteEarlierNights},
-		{Table: table.Deaths, Mend: cs.oldFacts().Run},
 		{Table: table.Documents, Files: documentFiles},
-		{Table: table.RetractedRows, Files: retractedFiles, Sweep: cs.SweepRetracted, Mend: cs.clearEarlierMoves},
-		{Table: table.Changes, Sweep: cs.sweepChanges, Mend: cs.findLostRecords},
-		feature.PointingTo(table.Decisions, func(d domain.PairDecision) []domain.CaseID { return d.Cases[:] }),
-		feature.PointingTo(table.Relations, func(r Relation) []domain.CaseID { return []domain.CaseID{r.Other} }),
-		feature.PointingTo(table.FamilyLinks, func(r LinkRow) []domain.CaseID { return []domain.CaseID{r.Other} }),
-		feature.PointingTo(table.SenderNumbers, func(id domain.CaseID) []domain.CaseID { return []domain.CaseID{id} }),
+		{Table: table.RetractedRows, Files: retractedFiles, Sweep: cs.SweepRetracted},
+		{Table: table.Changes, Sweep: cs.sweepChanges},
+		feature.PointingTo(domain.DecisionsTable, func(d domain.PairDecision) []domain.CaseID { return d.Cases[:] }),
+		feature.PointingTo(RelationsTable, func(r Relation) []domain.CaseID { return []domain.CaseID{r.Other} }),
+		feature.PointingTo(FamilyLinksTable, func(r LinkRow) []domain.CaseID { return []domain.CaseID{r.Other} }),
+		feature.PointingTo(senderNumbersTable, func(id domain.CaseID) []domain.CaseID { return []domain.CaseID{id} }),
 	}
 }
 
@@ -50,13 +48,14 @@ func (cs *Cases) aboutDraft(_ domain.Tx, d Draft, r *feature.Row) error {
 }
 
 func documentFiles(tx domain.Tx, keep func(string)) error {
-	return stored.All(tx, table.Documents, func(_, _ string, d domain.Document) error {
+	return domain.DocumentsTable.All(tx, func(_, _ string, d domain.Document) error {
 		keep(d.Blob)
 		return nil
 	})
 }
 
-func (cs *Cases) oldFacts() backfill.Upgrade {
+// RaiseOldFacts applies the consequences of the deaths and merged records that earlier releases stored without them.
+func RaiseOldFacts(ctx context.Context, cs *Cases) error {
 	noteDeath := func(tx domain.Tx, c domain.Case, day domain.Day, noted time.Time) error {
 		return cs.caseIn(tx, c, "").noteDeath(day, noted)
 	}
@@ -64,5 +63,5 @@ func (cs *Cases) oldFacts() backfill.Upgrade {
 		Store: cs.cfg.Store, Balai: cs.cfg.Balai, Facts: cs.cfg.Facts, Load: cs.loadFile,
 		AskToConfirm: askToConfirm, WhyNewEpisode: whyNewEpisode,
 		IsClosedByDeath: isClosedByDeath, NoteDeath: noteDeath, LeaveOneBed: cs.leaveOneBed,
-	}
+	}.Run(ctx)
 }

@@ -92,12 +92,12 @@ func (t *takeOver) finish() error {
 }
 
 // savedRows returns the saved rows of one table, oldest first. A row that is marked as an error here is settled and left out.
-func savedRows[T any](t *takeOver, of table.Name) (list []savedRow[T], _ error) {
+func savedRows[T any](t *takeOver, of stored.Table[T]) (list []savedRow[T], _ error) {
 	for _, saved := range t.work.Saved {
-		if t.work.Entries[saved.Entry].Kind != string(of) {
+		if t.work.Entries[saved.Entry].Kind != string(of.Name) {
 			continue
 		}
-		isError, err := IsRetracted(t.tx, t.c.ID, of, saved.ID)
+		isError, err := IsRetracted(t.tx, t.c.ID, of.Name, saved.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -107,7 +107,7 @@ func savedRows[T any](t *takeOver, of table.Name) (list []savedRow[T], _ error) 
 		}
 		var row T
 		if err := json.Unmarshal(saved.Row, &row); err != nil {
-			return nil, fmt.Errorf("read a saved row of %s: %w", of, err)
+			return nil, fmt.Errorf("read a saved row of %s: %w", of.Name, err)
 		}
 		list = append(list, savedRow[T]{row, saved.Entry})
 	}
@@ -117,11 +117,11 @@ func savedRows[T any](t *takeOver, of table.Name) (list []savedRow[T], _ error) 
 func (t *takeOver) settle(entry int) { t.settled = append(t.settled, entry) }
 
 func (t *takeOver) hasRow(in table.Name, id string) (bool, error) {
-	return t.tx.Get(in, string(t.c.ID), id, new(struct{}))
+	return stored.Has(t.tx, in, t.c.ID, id)
 }
 
 func (t *takeOver) takeNotes() error {
-	saved, err := savedRows[domain.Note](t, table.Notes)
+	saved, err := savedRows(t, domain.NotesTable)
 	if err != nil {
 		return err
 	}
@@ -151,14 +151,14 @@ func (t *takeOver) correctionConflicts(n domain.Note) (bool, error) {
 	if n.Corrects == "" {
 		return false, nil
 	}
-	all, err := stored.Rows[domain.Note](t.tx, table.Notes, t.c.ID)
+	all, err := domain.NotesTable.Rows(t.tx, t.c.ID)
 	hasOriginal := slices.ContainsFunc(all, func(other domain.Note) bool { return other.ID == n.Corrects })
 	hasRival := slices.ContainsFunc(all, func(other domain.Note) bool { return other.Corrects == n.Corrects && other.ID != n.ID })
 	return !hasOriginal || hasRival, err
 }
 
 func (t *takeOver) takeDocuments() error {
-	saved, err := savedRows[domain.Document](t, table.Documents)
+	saved, err := savedRows(t, domain.DocumentsTable)
 	if err != nil {
 		return err
 	}
@@ -177,18 +177,18 @@ func (t *takeOver) takeDocuments() error {
 }
 
 // mergeRecord gives one record to the merger.
-func mergeRecord[T care.Checked](t *takeOver, in table.Name, r care.Record[T]) error {
+func mergeRecord[T care.Checked](t *takeOver, in stored.Table[care.Record[T]], r care.Record[T]) error {
 	if t.transfer != "" {
 		r.Handoff = t.transfer
 	}
-	return t.careRecord(care.KindOf(in), care.Record[care.Checked]{
+	return t.careRecord(care.KindOf(in.Name), care.Record[care.Checked]{
 		ID: r.ID, By: r.By, Balai: r.Balai, Written: r.Written, Handoff: r.Handoff, Version: r.Version, Data: r.Data, Ends: r.Ends,
 	})
 }
 
 // takeRecordsIf merges those saved records of a table that onlyAdds accepts.
-func takeRecordsIf[T care.Checked](t *takeOver, in table.Name, onlyAdds func(T) (bool, error)) error {
-	saved, err := savedRows[care.Record[T]](t, in)
+func takeRecordsIf[T care.Checked](t *takeOver, in stored.Table[care.Record[T]], onlyAdds func(T) (bool, error)) error {
+	saved, err := savedRows(t, in)
 	if err != nil {
 		return err
 	}
@@ -211,17 +211,17 @@ func takeRecordsIf[T care.Checked](t *takeOver, in table.Name, onlyAdds func(T) 
 func always[T any](T) (bool, error) { return true, nil }
 
 func (t *takeOver) takeRecords() error {
-	if err := takeRecordsIf(t, table.CareIncidents, always[care.Incident]); err != nil {
+	if err := takeRecordsIf(t, care.CareIncidentsTable, always[care.Incident]); err != nil {
 		return err
 	}
-	if err := takeRecordsIf(t, table.Conferences, always[care.Conference]); err != nil {
+	if err := takeRecordsIf(t, care.ConferencesTable, always[care.Conference]); err != nil {
 		return err
 	}
 	tellsOfNoDeath := func(v care.Visit) (bool, error) { return v.Died == "", nil }
-	if err := takeRecordsIf(t, table.Visits, tellsOfNoDeath); err != nil {
+	if err := takeRecordsIf(t, care.VisitsTable, tellsOfNoDeath); err != nil {
 		return err
 	}
-	return takeRecordsIf(t, table.Services, t.serviceOnlyAdds)
+	return takeRecordsIf(t, care.ServicesTable, t.serviceOnlyAdds)
 }
 
 // serviceOnlyAdds refuses aid, which has a log of its own and may be in a signed report, and a service that belongs to a
@@ -240,7 +240,7 @@ func (t *takeOver) serviceOnlyAdds(s care.Service) (bool, error) {
 // takeDangers takes each new sign, unless it was lowered as a slip. It takes a lowering only together with all its
 // signs, so that no mark which stands here is lowered.
 func (t *takeOver) takeDangers() error {
-	saved, err := savedRows[care.Record[danger.Entry]](t, table.Dangers)
+	saved, err := savedRows(t, care.DangersTable)
 	if err != nil {
 		return err
 	}
@@ -262,7 +262,7 @@ func (t *takeOver) takeDangers() error {
 			}
 		}
 	}
-	return takeRecordsIf(t, table.Dangers, func(e danger.Entry) (bool, error) {
+	return takeRecordsIf(t, care.DangersTable, func(e danger.Entry) (bool, error) {
 		switch {
 		case e.Raised != nil:
 			return !isSlip[e.Raised.ID], nil

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -29,11 +28,11 @@ func slotOf(day domain.Day, d care.Dose) doseSlot { return doseSlot{d.Medicine, 
 func doseOf(s savedDose) care.Dose { return s.row.Data.Doses[0] }
 
 func (t *takeOver) takeDoses() error {
-	saved, err := savedRows[roundRecord](t, table.Rounds)
+	saved, err := savedRows(t, care.RoundsTable)
 	if err != nil {
 		return err
 	}
-	orders, err := records[care.Medicine](t.tx, table.Medicines, t.c.ID)
+	orders, err := care.RecordsOf(t.tx, care.MedicinesTable, t.c.ID)
 	if err != nil {
 		return err
 	}
@@ -97,7 +96,7 @@ func (t *takeOver) chooseDose(
 
 // ownEntries returns what this balai has written about a slot.
 func (t *takeOver) ownEntries(slot doseSlot) (entries []care.Dose, _ error) {
-	rounds, err := stored.WithPrefix[roundRecord](t.tx, table.Rounds, t.c.ID, care.RoundPrefix(slot.day))
+	rounds, err := care.RoundsTable.WithPrefix(t.tx, t.c.ID, care.RoundPrefix(slot.day))
 	for _, round := range rounds {
 		for _, d := range round.Data.Doses {
 			if round.Balai == t.cfg.Balai && slotOf(round.Data.Day, d) == slot {
@@ -142,7 +141,7 @@ func (t *takeOver) mergeRounds(rounds []roundRecord) error {
 			prefix := care.RoundPrefix(round.Data.Day)
 			round.ID, round.Version = care.ID(prefix+t.cfg.NewID()[len(prefix):]), 1
 		}
-		if err := mergeRecord(t, table.Rounds, round); err != nil {
+		if err := mergeRecord(t, care.RoundsTable, round); err != nil {
 			return err
 		}
 		t.chartChanged = true
@@ -153,7 +152,7 @@ func (t *takeOver) mergeRounds(rounds []roundRecord) error {
 // takeAllergies merges the saved lists, and then lists again whatever they have struck out. In that case they stay
 // unsettled, so that somebody decides whether the allergy is really gone.
 func (t *takeOver) takeAllergies() error {
-	saved, err := savedRows[allergyRecord](t, table.Allergies)
+	saved, err := savedRows(t, care.AllergiesTable)
 	if err != nil {
 		return err
 	}
@@ -173,7 +172,7 @@ func (t *takeOver) takeAllergies() error {
 		list := s.row
 		strikesOutMention = strikesOutMention || slices.ContainsFunc(list.Data.Replaces, isMention)
 		list.Case, list.Data.Replaces = t.c.ID, slices.DeleteFunc(list.Data.Replaces, isMention)
-		if err := mergeRecord(t, table.Allergies, list); err != nil {
+		if err := mergeRecord(t, care.AllergiesTable, list); err != nil {
 			return err
 		}
 		lists = append(lists, list)

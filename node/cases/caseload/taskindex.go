@@ -15,8 +15,7 @@ type TaskIndex interface {
 	AwaitingBasis(ctx context.Context) ([]domain.CaseID, error)
 	// AtRisk returns the cases in which by may see a risk mark.
 	AtRisk(tx domain.Tx, by domain.Actor) map[domain.CaseID]bool
-	Changed(id domain.CaseID) // one case must be read again
-	Stale()                   // all cases must be read again
+	Stale() // all cases must be read again, because the search index has changed
 	Refresh(ctx context.Context) error
 	Dues(ctx context.Context, of domain.UserID) ([]care.Due, error)
 	Drafts(ctx context.Context, of domain.UserID) ([][2]string, error)
@@ -43,7 +42,6 @@ type noTaskIndex struct{}
 
 var errNoTaskIndex = errors.New("caseload: no index of waits is connected")
 
-func (noTaskIndex) Changed(domain.CaseID)         {}
 func (noTaskIndex) Stale()                        {}
 func (noTaskIndex) Refresh(context.Context) error { return nil }
 

@@ -7,7 +7,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // FinishVisit is FinishTask for a visit: its result becomes a note of the case. The task keeps no copy,
@@ -28,7 +27,7 @@ func (k *Care) finishVisit(
 		return r, err
 	}
 	err = k.cs.write(ctx, by, domain.AddToCase, ofTask, id, func(f *caseTx) (err error) {
-		if _, err := f.tx.Get(table.Tasks, string(id), string(task), &r); err != nil {
+		if _, err := care.TasksTable.Get(f.tx, id, task, &r); err != nil {
 			return err
 		}
 		if !r.Data.Done.IsZero() {

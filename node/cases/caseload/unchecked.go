@@ -4,8 +4,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -18,7 +16,7 @@ func quotesClosedNote(tx domain.Tx, authorizer Authorizer, by domain.Actor, d ca
 	if err != nil || !unchecked.IsSet() {
 		return false, err
 	}
-	note, err := stored.Row[domain.Note](tx, table.Notes, d.Case, d.ID)
+	note, err := domain.NotesTable.Row(tx, d.Case, d.ID)
 	if err != nil || note.ID == "" {
 		return false, err
 	}

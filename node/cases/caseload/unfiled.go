@@ -29,7 +29,7 @@ type OverdueVisit struct {
 
 // unfiledVisits returns those of all users. It does not decode their other drafts, which may be many and large.
 func unfiledVisits(tx domain.Tx) (visits []Draft, err error) {
-	err = tx.Each(table.Drafts, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+	err = formdrafts.DraftsTable.Scan(tx, domain.NodeOwner, "", func(id string, decode func(*Draft) error) (bool, error) {
 		_, form, _ := strings.Cut(id, " ")
 		d := Draft{Form: form}
 		if !d.IsVisit() {
@@ -140,6 +140,6 @@ func (a Assistance) PassVisit(ctx context.Context, by domain.Actor, id string, t
 		if err := tx.Delete(table.Drafts, domain.NodeOwner, formdrafts.RowID(was.By, was.Form)); err != nil {
 			return err
 		}
-		return put(tx, table.Drafts, "", formdrafts.RowID(to, was.Form), passed)
+		return put(tx, formdrafts.DraftsTable, "", formdrafts.RowID(to, was.Form), passed)
 	})
 }

@@ -7,13 +7,12 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
 
 // changeEntries lists the changes that staff can take back. A refusal is listed among the consents.
-func (f *caseTx) changeEntries(_ table.Name) (list []FileEntry, _ error) {
+func (f *caseTx) changeEntries() (list []FileEntry, _ error) {
 	if f.c.State == domain.HandedOver {
 		return nil, nil
 	}
@@ -86,7 +85,7 @@ func (v versions) stateEntries(changes []KeptChange) (list []FileEntry, _ error)
 	if c.Died == "" {
 		return list, nil
 	}
-	death, err := stored.Row[deathRow](v.f.tx, table.Deaths, c.ID, c.ID)
+	death, err := deathsTable.Row(v.f.tx, c.ID, c.ID)
 	return append(list, entry(ChangeDeath, KeptChange{Written: cmp.Or(death.Noted, c.Died.In(v.f.cfg.Zone))})), err
 }
 
@@ -204,7 +203,7 @@ func (c KeptChange) entryID() string {
 }
 
 func (v versions) laterStay(change KeptChange) (string, error) {
-	stays, err := records[care.Stay](v.f.tx, table.Stays, v.f.c.ID)
+	stays, err := care.RecordsOf(v.f.tx, care.StaysTable, v.f.c.ID)
 	ended, _ := domain.First(stays, func(r stayRecord) bool { return string(r.ID) == change.Rows[0].ID })
 	later, _ := domain.First(stays, func(r stayRecord) bool {
 		return r.Balai == v.f.cfg.Balai && r.Version > ended.Version && !change.names(table.Stays, string(r.ID))
@@ -214,8 +213,8 @@ func (v versions) laterStay(change KeptChange) (string, error) {
 
 // workOnPlan returns a later version of an approved plan, or a service for a goal that only this version has.
 func (v versions) workOnPlan(approval KeptChange) (string, error) {
-	plans, err1 := records[care.Plan](v.f.tx, table.Plans, v.f.c.ID)
-	services, err2 := records[care.Service](v.f.tx, table.Services, v.f.c.ID)
+	plans, err1 := care.RecordsOf(v.f.tx, care.PlansTable, v.f.c.ID)
+	services, err2 := care.RecordsOf(v.f.tx, care.ServicesTable, v.f.c.ID)
 	approved, _ := domain.First(plans, func(r care.Record[care.Plan]) bool { return approval.names(table.Plans, string(r.ID)) })
 	earlierGoals := map[care.ID]bool{}
 	for _, plan := range plans {
@@ -235,7 +234,7 @@ func (v versions) workOnPlan(approval KeptChange) (string, error) {
 
 // laterRefusal returns a later no that would have ended the consents which change ended.
 func (v versions) laterRefusal(change KeptChange) (string, error) {
-	consents, err1 := stored.Rows[domain.Consent](v.f.tx, table.Consents, v.f.c.ID)
+	consents, err1 := domain.ConsentsTable.Rows(v.f.tx, v.f.c.ID)
 	changes, err2 := v.all()
 	for _, ended := range consents {
 		if ended.Refused || !change.names(table.Consents, string(ended.ID)) {

@@ -17,17 +17,17 @@ import (
 type stayRecord = care.Record[care.Stay]
 
 func (v versions) current(row keptRow) (json.RawMessage, error) {
-	return stored.Row[json.RawMessage](v.f.tx, row.Table, v.f.c.ID, row.ID)
+	return stored.JSON(row.Table).Row(v.f.tx, v.f.c.ID, row.ID)
 }
 
 // restoreRow puts back the version from before a change. The caller has made sure that its bed is free, and saves the case.
 func (v versions) restoreRow(row keptRow) error {
 	f := v.f
 	if !row.Table.Table().Records() {
-		return put(f.tx, row.Table, f.c.ID, row.ID, row.Before)
+		return put(f.tx, stored.JSON(row.Table), f.c.ID, row.ID, row.Before)
 	}
 	var before care.Record[json.RawMessage]
-	now, err := stored.Row[care.Record[json.RawMessage]](f.tx, row.Table, f.c.ID, row.ID)
+	now, err := care.JSONRecords(row.Table).Row(f.tx, f.c.ID, row.ID)
 	if err := cmp.Or(err, json.Unmarshal(row.Before, &before)); err != nil {
 		return err
 	}
@@ -44,7 +44,7 @@ func (v versions) restoreRow(row keptRow) error {
 		}
 		return withType(before, v.restoreService)
 	}
-	return put(f.tx, row.Table, f.c.ID, row.ID, before)
+	return put(f.tx, care.JSONRecords(row.Table), f.c.ID, row.ID, before)
 }
 
 func withType[T any](r care.Record[json.RawMessage], use func(care.Record[T]) error) error {
@@ -58,7 +58,7 @@ func withType[T any](r care.Record[json.RawMessage], use func(care.Record[T]) er
 
 func (v versions) restoreStay(stay stayRecord) error {
 	f := v.f
-	now, err := stored.Row[stayRecord](f.tx, table.Stays, f.c.ID, stay.ID)
+	now, err := care.StaysTable.Row(f.tx, f.c.ID, stay.ID)
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (v versions) restoreStay(stay stayRecord) error {
 	if err != nil {
 		return err
 	}
-	return put(f.tx, table.Stays, f.c.ID, string(stay.ID), stay)
+	return put(f.tx, care.StaysTable, f.c.ID, string(stay.ID), stay)
 }
 
 func (v versions) restoreService(service serviceRecord) error {
@@ -81,7 +81,7 @@ func (v versions) restoreService(service serviceRecord) error {
 	if err := (aidLog{f}).beforeSaving(service); err != nil {
 		return err
 	}
-	return put(f.tx, table.Services, f.c.ID, string(service.ID), service)
+	return put(f.tx, care.ServicesTable, f.c.ID, string(service.ID), service)
 }
 
 var errHasOtherBed = domain.Conflict.Because("this person has a bed already, in another of their cases")
@@ -93,7 +93,7 @@ func (v versions) checkResumes(row keptRow, of KeptChange) error {
 	if row.Table != table.Stays || row.isNew() {
 		return nil
 	}
-	now, err := stored.Row[stayRecord](f.tx, table.Stays, f.c.ID, row.ID)
+	now, err := care.StaysTable.Row(f.tx, f.c.ID, row.ID)
 	if err := cmp.Or(err, json.Unmarshal(row.Before, &before)); err != nil || before.Data.Until != "" || now.Data.Until == "" {
 		return err
 	}
@@ -116,7 +116,7 @@ func (v versions) checkNoOtherBed() error {
 	if err != nil || len(cases) == 1 {
 		return err
 	}
-	taken, err := stored.Rows[BedUse](v.f.tx, table.Beds, domain.NodeOwner)
+	taken, err := BedsTable.Rows(v.f.tx, domain.NodeOwner)
 	isHoused := func(c domain.Case) bool {
 		return slices.ContainsFunc(taken, func(b BedUse) bool { return b.Case == c.ID })
 	}
@@ -153,7 +153,7 @@ func isRefusal(err error) bool {
 // staff were told so before, and a retraction that is repeated after a restore has nobody to tell.
 func (r *removal) change(id string) error {
 	v := versions{r.caseTx}
-	change, err := stored.Row[KeptChange](r.tx, table.Changes, r.c.ID, id)
+	change, err := ChangesTable.Row(r.tx, r.c.ID, id)
 	if err != nil || change.ID == "" {
 		return err
 	}
@@ -170,7 +170,7 @@ func (r *removal) change(id string) error {
 	if err != nil {
 		return err
 	}
-	if err := r.hold(table.Changes, id, reversal); err != nil {
+	if err := r.hold(ChangesTable, id, reversal); err != nil {
 		return err
 	}
 	if err := v.delete(change); err != nil {
@@ -259,7 +259,7 @@ func (r *removal) keptVersions() error {
 		if len(after.Rows) == 0 && len(before.Rows) > 0 && !before.Kind.isState() {
 			err = r.remove(table.Changes, before.ID)
 		} else {
-			err = r.replace(table.Changes, before.ID, before, after)
+			err = r.replace(ChangesTable, before.ID, before, after)
 		}
 		if err != nil {
 			return err

@@ -75,6 +75,8 @@ type KeptChange struct {
 	Asked *TakeBackRequest `json:"asked,omitempty"`
 }
 
+var ChangesTable = stored.Table[KeptChange]{Name: table.Changes}
+
 // A keptRow is one row that a change wrote.
 type keptRow struct {
 	Table  table.Name      `json:"table"`
@@ -176,9 +178,9 @@ func (v versions) read(watched []rowKey) (map[rowKey]json.RawMessage, error) {
 	for _, key := range watched {
 		var err error
 		if key.id != "" {
-			rows[key], err = stored.Row[json.RawMessage](v.f.tx, key.table, v.f.c.ID, key.id)
+			rows[key], err = stored.JSON(key.table).Row(v.f.tx, v.f.c.ID, key.id)
 		} else {
-			err = stored.Each(v.f.tx, key.table, v.f.c.ID, "", func(id string, row json.RawMessage) error {
+			err = stored.JSON(key.table).Each(v.f.tx, v.f.c.ID, "", func(id string, row json.RawMessage) error {
 				rows[rowKey{key.table, id}] = row
 				return nil
 			})
@@ -224,7 +226,7 @@ func (v versions) add(change KeptChange) error {
 
 func (v versions) put(change KeptChange) error {
 	change.Case = v.f.c.ID
-	return put(v.f.tx, table.Changes, v.f.c.ID, change.ID, change)
+	return put(v.f.tx, ChangesTable, v.f.c.ID, change.ID, change)
 }
 
 func (v versions) delete(change KeptChange) error {
@@ -233,7 +235,7 @@ func (v versions) delete(change KeptChange) error {
 
 // all returns the changes of the case, oldest first.
 func (v versions) all() ([]KeptChange, error) {
-	return stored.Rows[KeptChange](v.f.tx, table.Changes, v.f.c.ID)
+	return ChangesTable.Rows(v.f.tx, v.f.c.ID)
 }
 
 func (v versions) ofKind(kind ChangeKind) ([]KeptChange, error) {
@@ -275,7 +277,7 @@ func (cs *Cases) sweepChanges(ctx context.Context) error {
 	}
 	now := cs.now()
 	due, err := stored.In(cs.cfg.Store.View, func(tx domain.Tx) ([]KeptChange, error) {
-		return stored.Where(tx, table.Changes, func(c KeptChange) bool { return c.isOverdue(now) })
+		return ChangesTable.Where(tx, func(c KeptChange) bool { return c.isOverdue(now) })
 	})
 	if err != nil {
 		return err

@@ -216,7 +216,7 @@ func refusalToBeServed() domain.Consent {
 
 func (d *desk) isWithdrawn(c domain.Consent) bool {
 	row := surely(stored.In(d.store.View, func(tx domain.Tx) (domain.Consent, error) {
-		return stored.Row[domain.Consent](tx, table.Consents, c.Case, c.ID)
+		return domain.ConsentsTable.Row(tx, c.Case, c.ID)
 	}))
 	return !row.Withdrawn.IsZero()
 }
@@ -263,14 +263,14 @@ func TestTheSupervisorHearsOfWhatAnEarlierReleaseLost(t *testing.T) {
 	for _, entry := range []string{string(d.stay.ID), string(refusal.ID), string(note.ID)} {
 		id := surely(d.Retract(ctx, supervisor, d.c, inError(entry))).ID
 		row := surely(stored.In(d.store.View, func(tx domain.Tx) (caseload.RetractionRow, error) {
-			return stored.Row[caseload.RetractionRow](tx, table.Retractions, d.c, id)
+			return caseload.RetractionsTable.Row(tx, d.c, id)
 		}))
 		row.KeptVersions, row.Change, row.ToReview = false, "", false
 		d.putRow(t, table.Retractions, d.c, id, row)
 	}
 	equal(t, d.isWithdrawn(consent), true)
 
-	ok(t, feature.TableHooksOf(d.Cases).Mend(ctx))
+	ok(t, d.store.Update(ctx, func(tx domain.Tx) error { return caseload.FindLostRecords(tx, "SRK") }))
 	var lost []table.Name
 	for _, r := range surely(d.Retractions(ctx, supervisor, d.c)) {
 		if r.Lost {

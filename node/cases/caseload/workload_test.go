@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/testdata/long"
 )
@@ -134,7 +135,7 @@ func (w *diligentWorker) meet() {
 }
 
 // do ends a task, and returns the name of its form.
-func (w *diligentWorker) do(e tasklist.TaskItem) string {
+func (w *diligentWorker) do(e todo.TaskItem) string {
 	switch e.Kind {
 	case "due stage":
 		return w.finishStage(e.Case, e.Stage)

@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // What another balai can make this one store is bounded here. Neither bound refuses or delays a revocation.
@@ -17,9 +16,9 @@ const (
 	listBytesAMonth = 128 << 10
 	// lineOverhead is what a line of that list takes beside its text, with signature and padding.
 	lineOverhead = 800
-
-	listUseRow = "revocation list use " // in Settings; and the balai
 )
+
+var listUseRow = stored.Setting[listUse]{ID: "revocation list use "} // in Settings; and the balai
 
 // repeatOf returns the row that answers for a message which changes nothing here, once its sender has said
 // the same too often.
@@ -79,7 +78,7 @@ func knownConsent(tx domain.Tx, c domain.CaseID, id domain.ConsentID) domain.Con
 	if c == "" || id == "" {
 		return domain.Consent{}
 	}
-	consent, err := stored.Row[domain.Consent](tx, table.Consents, string(c), string(id))
+	consent, err := domain.ConsentsTable.Row(tx, string(c), string(id))
 	if err != nil {
 		return domain.Consent{ID: id}
 	}
@@ -110,7 +109,7 @@ func (s *Service) saveFor(tx domain.Tx, r *row, cause domain.BalaiCode) error {
 }
 
 func (s *Service) chargeList(tx domain.Tx, balai domain.BalaiCode, bytes int) (fits bool, _ error) {
-	use, err := stored.Row[listUse](tx, table.Settings, domain.NodeOwner, listUseRow+string(balai))
+	use, err := listUseRow.Of(balai).Value(tx)
 	if month := s.now().Format("2006-01"); use.Month != month {
 		use = listUse{Month: month}
 	}
@@ -121,5 +120,5 @@ func (s *Service) chargeList(tx domain.Tx, balai domain.BalaiCode, bytes int) (f
 	if use.Bytes > listBytesAMonth {
 		s.cfg.Log.Warn("a balai has used up this month's share of the list of revocations", "balai", balai)
 	}
-	return use.Bytes <= listBytesAMonth, tx.Put(table.Settings, domain.NodeOwner, listUseRow+string(balai), use)
+	return use.Bytes <= listBytesAMonth, listUseRow.Of(balai).Put(tx, use)
 }

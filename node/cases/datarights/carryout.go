@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/revocation"
@@ -165,7 +166,7 @@ func (p *savepoint) Delete(t table.Name, owner, id string) error {
 
 func (p *savepoint) write(t table.Name, owner, id string, write func() error) error {
 	var before json.RawMessage
-	existed, err := p.Get(t, owner, id, &before)
+	existed, err := stored.JSON(t).Get(p, owner, id, &before)
 	if err != nil {
 		return err
 	}
@@ -174,7 +175,7 @@ func (p *savepoint) write(t table.Name, owner, id string, write func() error) er
 	}
 	p.undo = append(p.undo, func() error {
 		if existed {
-			return p.Tx.Put(t, owner, id, before)
+			return stored.JSON(t).Put(p.Tx, owner, id, before)
 		}
 		return p.Tx.Delete(t, owner, id)
 	})

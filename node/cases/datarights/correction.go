@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -60,7 +59,7 @@ func (s *Service) applyCorrection(tx domain.Tx, r *row, news News) error {
 		return err
 	}
 	news.Initials, news.AgeBand = o.news.Initials, o.news.AgeBand
-	if err := tx.Put(table.WishWords, r.Owner, r.ID, news); err != nil {
+	if err := wishWordsTable.Put(tx, r.Owner, r.ID, news); err != nil {
 		return err
 	}
 	if err := s.spreadFromCase(tx, r, o); err != nil {

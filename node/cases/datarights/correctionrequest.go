@@ -9,7 +9,6 @@ import (
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/feature"
 )
@@ -51,7 +50,7 @@ func newRequestForwarder(s *Service) *requestForwarder {
 }
 
 func putRequest(tx domain.Tx, q privacy.SubjectRequest) error {
-	return tx.Put(table.Requests, string(q.Case), q.ID, q)
+	return privacy.RequestsTable.Put(tx, q.Case, q.ID, q)
 }
 
 func isNotForwarded(q privacy.SubjectRequest) bool {
@@ -60,7 +59,7 @@ func isNotForwarded(q privacy.SubjectRequest) bool {
 
 // update forwards the open requests of a case that has left, and reports the answered ones to their origin.
 func (f *requestForwarder) update(tx domain.Tx, c domain.Case) error {
-	all, err := stored.Rows[privacy.SubjectRequest](tx, table.Requests, c.ID)
+	all, err := privacy.RequestsTable.Rows(tx, c.ID)
 	if err != nil {
 		return err
 	}
@@ -80,7 +79,7 @@ func (f *requestForwarder) update(tx domain.Tx, c domain.Case) error {
 // forwardEarlier forwards the requests that an earlier release left open.
 func (f *requestForwarder) forwardEarlier(ctx context.Context) error {
 	open, err := stored.In(f.cfg.Store.View, func(tx domain.Tx) ([]privacy.SubjectRequest, error) {
-		return stored.Where(tx, table.Requests, isNotForwarded)
+		return privacy.RequestsTable.Where(tx, isNotForwarded)
 	})
 	for _, q := range open {
 		// A request that fails does not hold up the others.
@@ -149,7 +148,7 @@ func (f *requestForwarder) receive(tx domain.Tx, from domain.BalaiCode, m reques
 
 // record stores a forwarded request once, with the deadline that it has at its origin.
 func (f *requestForwarder) record(tx domain.Tx, c domain.Case, origin privacy.RequestOrigin, asked privacy.NewSubjectRequest) error {
-	all, err := stored.Rows[privacy.SubjectRequest](tx, table.Requests, c.ID)
+	all, err := privacy.RequestsTable.Rows(tx, c.ID)
 	if err != nil || slices.ContainsFunc(all, func(q privacy.SubjectRequest) bool { return q.Origin == origin }) {
 		return err
 	}
@@ -208,7 +207,7 @@ func awaitsResult(q privacy.SubjectRequest) bool {
 
 // eachAwaited calls do for the request that t names, if that still waits for t's balai.
 func eachAwaited(tx domain.Tx, t peerqueue.OpenItem, do func(privacy.SubjectRequest) error) error {
-	list, err := stored.Where(tx, table.Requests, awaitsResult)
+	list, err := privacy.RequestsTable.Where(tx, awaitsResult)
 	if err != nil {
 		return err
 	}
@@ -230,7 +229,7 @@ func (f *requestForwarder) deliveryEnded(tx domain.Tx, m peerqueue.Message, outc
 }
 
 func (*requestForwarder) Open(tx domain.Tx) (open []peerqueue.OpenItem, _ error) {
-	list, err := stored.Where(tx, table.Requests, awaitsResult)
+	list, err := privacy.RequestsTable.Where(tx, awaitsResult)
 	for _, q := range list {
 		passedOn := q.Origin.Balai != "" // that balai hears the result only through this one
 		open = append(open, peerqueue.OpenItem{With: q.Forwarded.To, ID: q.ID, Awaited: passedOn, Case: q.Case})

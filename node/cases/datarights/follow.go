@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/feature"
@@ -67,7 +66,8 @@ func (s *Service) Follow(ctx context.Context) error {
 	defer s.following.Unlock()
 	var jobs []func() error
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		list, err := s.pending.Select(tx, table.Wishes, pendingOf, func(p *pending) bool { return p.undecided || p.unsaid || p.toWrite || s.isDueAgain(p.said) })
+		needsWork := func(p *pending) bool { return p.undecided || p.unsaid || p.toWrite || s.isDueAgain(p.said) }
+		list, err := s.pending.Select(tx, wishesTable.ReadOnly, pendingOf, needsWork)
 		for _, p := range list {
 			r, _, err1 := load(tx, p.id)
 			barred, err2 := s.barLetters(tx, &r)
@@ -172,7 +172,7 @@ func (s *Service) jobFor(ctx context.Context, tx domain.Tx, r row) (func() error
 
 // erasureOf returns the id of the erasure of a case that was asked for and not dropped, or "".
 func erasureOf(tx domain.Tx, id domain.CaseID) (string, error) {
-	all, err := stored.Rows[privacy.Erasure](tx, table.Erasures, domain.NodeOwner)
+	all, err := privacy.ErasuresTable.Rows(tx, domain.NodeOwner)
 	e, _ := domain.First(all, func(e privacy.Erasure) bool { return e.Dropped.IsZero() && slices.Contains(e.Cases, id) })
 	return e.ID, err
 }
@@ -276,9 +276,9 @@ func (s *Service) applyDeath(tx domain.Tx, r *row, news News) error {
 // tableHooks destroy the wishes that have passed their term.
 func (s *Service) tableHooks() []feature.TableHooks {
 	return []feature.TableHooks{
-		{Table: table.Wishes, Sweep: s.Sweep, Unfinished: feature.UnfinishedWhere(table.Wishes, row.waitsForStaff)},
-		{Table: table.Requests, Unfinished: feature.UnfinishedWhere(table.Requests, isUnanswered)},
-		{Table: table.Erasures, Unfinished: feature.UnfinishedWhere(table.Erasures, isUndecided)},
+		{Table: table.Wishes, Sweep: s.Sweep, Unfinished: feature.UnfinishedWhere(wishesTable, row.waitsForStaff)},
+		{Table: table.Requests, Unfinished: feature.UnfinishedWhere(privacy.RequestsTable, isUnanswered)},
+		{Table: table.Erasures, Unfinished: feature.UnfinishedWhere(privacy.ErasuresTable, isUndecided)},
 	}
 }
 

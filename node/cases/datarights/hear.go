@@ -271,5 +271,5 @@ func (s *Service) keepNews(tx domain.Tx, r *row, from domain.BalaiCode, news New
 		// Where two balai disagree, a person must learn of it.
 		r.Unseen = r.Unseen || r.State == Done && slices.ContainsFunc(earlier, func(o row) bool { return o.From != from })
 	}
-	return tx.Put(table.WishWords, r.Owner, r.ID, news)
+	return wishWordsTable.Put(tx, r.Owner, r.ID, news)
 }

@@ -148,6 +148,8 @@ type News struct {
 	AgeBand  string                  `json:"ageBand,omitempty"`
 }
 
+var wishWordsTable = stored.Table[News]{Name: table.WishWords}
+
 // row is a row of table.Wishes. Its lines are only those that this balai tells.
 type row struct {
 	SubjectNotice
@@ -177,6 +179,8 @@ type row struct {
 	Unsaid   bool   `json:"unsaid,omitempty"`   // it was repeated after a restore, and its holders are yet to hear it
 	Lost     bool   `json:"lost,omitempty"`     // and the restored store did not have its case
 }
+
+var wishesTable = stored.Table[row]{Name: table.Wishes}
 
 type keptThing struct {
 	feature.Thing
@@ -226,7 +230,7 @@ var errNoNotice = domain.NotFound.Because("there is no such record")
 
 func load(tx domain.Tx, id string) (r row, found bool, err error) {
 	if domain.IsID(id) {
-		found, err = tx.Get(table.Wishes, domain.NodeOwner, id, &r)
+		found, err = wishesTable.Get(tx, domain.NodeOwner, id, &r)
 	}
 	return r, found && err == nil, err
 }
@@ -238,12 +242,12 @@ func (r *row) put(tx domain.Tx) (err error) {
 	if err != nil {
 		return err
 	}
-	return tx.Put(table.Wishes, domain.NodeOwner, r.ID, r)
+	return wishesTable.Put(tx, domain.NodeOwner, r.ID, *r)
 }
 
 // rowsWhere returns the oldest first.
 func rowsWhere(tx domain.Tx, want func(row) bool) ([]row, error) {
-	all, err := stored.Rows[row](tx, table.Wishes, domain.NodeOwner)
+	all, err := wishesTable.Rows(tx, domain.NodeOwner)
 	all = slices.DeleteFunc(all, func(r row) bool { return !want(r) })
 	slices.SortStableFunc(all, func(a, b row) int { return a.At.Compare(b.At) })
 	return all, err
@@ -251,7 +255,7 @@ func rowsWhere(tx domain.Tx, want func(row) bool) ([]row, error) {
 
 func (r *row) news(tx domain.Tx) (n News, found bool, err error) {
 	if r.Owner != "" {
-		found, err = tx.Get(table.WishWords, r.Owner, r.ID, &n)
+		found, err = wishWordsTable.Get(tx, r.Owner, r.ID, &n)
 	}
 	return n, found, err
 }

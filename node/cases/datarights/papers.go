@@ -11,7 +11,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/feature"
 )
@@ -151,7 +150,7 @@ func addresseeOf(tx domain.Tx, c domain.Case, g given) (string, error) {
 	if c.ID == "" || !g.NeedsNoConsent {
 		return "", nil
 	}
-	l, err := stored.Row[letter.Letter](tx, table.Letters, c.ID, g.Things[0].Ref)
+	l, err := letter.LettersTable.Row(tx, c.ID, g.Things[0].Ref)
 	return l.To.Name, err
 }
 

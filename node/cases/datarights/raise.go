@@ -5,14 +5,13 @@ import (
 
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/feature"
 )
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.Run}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.Run, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.
@@ -84,7 +83,7 @@ func (s *Service) begin(tx domain.Tx, r *row, o occasion) error {
 		return err
 	}
 	if r.Owner != "" {
-		if err := tx.Put(table.WishWords, r.Owner, r.ID, o.news); err != nil {
+		if err := wishWordsTable.Put(tx, r.Owner, r.ID, o.news); err != nil {
 			return err
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
@@ -46,7 +45,7 @@ func (r *row) asRevocation() (string, error) {
 // RevocationRules returns the rule by which wishes outlive a restore.
 func (s *Service) RevocationRules() revocation.Rules {
 	read := func(tx domain.Tx, e revocation.Effect) (string, bool, error) {
-		r, err := stored.Row[row](tx, table.Wishes, e.Owner, e.ID)
+		r, err := wishesTable.Row(tx, e.Owner, e.ID)
 		return r.Says, r.Says != "", err
 	}
 	return revocation.Rules{{Table: table.Wishes, Read: read, Apply: s.Repeat}}

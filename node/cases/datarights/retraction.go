@@ -7,7 +7,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/feature"
@@ -89,7 +88,7 @@ func (s *Service) dropRetractedClaims(tx domain.Tx, r row, retraction revocation
 	}
 	news.Claims = slices.DeleteFunc(news.Claims, isRetracted)
 	if len(news.Claims) > 0 {
-		return tx.Put(table.WishWords, r.Owner, r.ID, news)
+		return wishWordsTable.Put(tx, r.Owner, r.ID, news)
 	}
 	if err := tx.Delete(table.WishWords, r.Owner, r.ID); err != nil {
 		return err
@@ -145,7 +144,7 @@ func (s *Service) entryInWords(tx domain.Tx, r row, c domain.Case) string {
 	if r.Retraction.Claim != "" {
 		title = letter.ClaimRow(r.Retraction.Claim, "").Name
 	}
-	kept, err := stored.Row[caseload.RetractionRow](tx, table.Retractions, c.ID, r.Retraction.ID)
+	kept, err := caseload.RetractionsTable.Row(tx, c.ID, r.Retraction.ID)
 	if err != nil || kept.Origin.Written.IsZero() { // the case was erased since
 		return title
 	}

@@ -15,7 +15,6 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/revocation"
-	"serasi/node/office/tasklist"
 	"serasi/node/platform/feature"
 )
 
@@ -409,7 +408,7 @@ func TestWhatALaterFeatureGaveIsNotForgotten(t *testing.T) {
 	w.want("GWA [photos]", all[2].Holder, all[2].Ways)
 	srk.restrict()
 	w.want("done, MGL:done, BTR:done, GWA:to write", srk.states(feature.Restriction))
-	w.want("true", slices.Contains(srk.tasks(dpo), tasklist.WishToWrite+" GWA"))
+	w.want("true", slices.Contains(srk.tasks(dpo), datarights.WishToWrite+" GWA"))
 }
 
 // Whatever a member says, the node does not fail, and erases or changes nothing by itself.

@@ -28,6 +28,7 @@ import (
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 var (
@@ -134,7 +135,7 @@ func (w *world) add(code domain.BalaiCode) *balai {
 		Accounts: accounts, Shred: base.Shred, RemoveFromIndex: func(domain.CaseID) {}, Zone: base.Zone,
 	}))
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
-	b.taskIndex = tasklist.Over(b.cases)
+	b.taskIndex = tasktest.IndexOver(b.cases)
 	b.courier = must(peerqueue.New(peerqueue.Config{
 		Self: code, Store: b.store, NewID: base.NewID, Clock: clock, Send: b.tell,
 		Members:      func() []domain.BalaiCode { return slices.Sorted(maps.Keys(w.lives)) },
@@ -255,7 +256,7 @@ func (b *balai) put(t table.Name, id string, row any) {
 
 func rows[T any](b *balai, t table.Name) (list []T) {
 	b.is(nil, b.store.View(func(tx domain.Tx) (err error) {
-		list, err = stored.Rows[T](tx, t, b.id)
+		list, err = stored.As[T](t).Rows(tx, b.id)
 		return err
 	}))
 	return list
@@ -398,12 +399,12 @@ func signerOf(code domain.BalaiCode) revocation.Signer {
 // repeat does so during the review that follows a restore.
 func (b *balai) repeat(revocations []revocation.Effect) {
 	b.is(nil, b.store.Update(ctx, func(tx domain.Tx) error {
-		return tx.Put(table.Settings, domain.NodeOwner, access.SuspensionRow, struct{}{})
+		return tx.Put(table.Settings, domain.NodeOwner, access.SuspensionRow.ID, struct{}{})
 	}))
 	for _, n := range revocations {
 		b.is(nil, b.rules().Apply(ctx, n))
 	}
-	b.is(nil, b.store.Update(ctx, func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, access.SuspensionRow) }))
+	b.is(nil, b.store.Update(ctx, func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, access.SuspensionRow.ID) }))
 }
 
 func (b *balai) mayLeave(to disclosure.Recipient) (may bool) {

@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // openTrackingRecords tells the courier what other balai must know. Nobody waits for a search, so none keeps a balai from leaving.
@@ -20,7 +19,7 @@ func (s openTrackingRecords) Open(tx domain.Tx) (things []peerqueue.OpenItem, er
 			balai = []domain.BalaiCode{m.Balai}
 		} else if !m.Ended {
 			var q questionRow
-			if _, err := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q); err != nil {
+			if _, err := tracingQuestionsTable.Get(tx, m.Case, m.ID, &q); err != nil {
 				return nil, err
 			}
 			balai = slices.Concat(q.Where(Sending), q.Where(Asked))
@@ -45,7 +44,7 @@ func (s openTrackingRecords) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 		return err
 	}
 	if m.IsContact() {
-		return change(tx, table.TracingContacts, string(m.Case), m.ID, func(c *contactRow) { c.Said = saidNothing })
+		return change(tx, tracingContactsTable, string(m.Case), m.ID, func(c *contactRow) { c.Said = saidNothing })
 	}
 	m, q, open, err := openQuestion(tx, t.ID, t.With)
 	if !open {
@@ -62,7 +61,7 @@ func (s openTrackingRecords) End(tx domain.Tx, t peerqueue.OpenItem) error {
 	case m.IsContact():
 		return s.end(tx, m, false)
 	}
-	return change(tx, table.TracingQuestions, string(m.Case), m.ID, func(q *questionRow) {
+	return change(tx, tracingQuestionsTable, string(m.Case), m.ID, func(q *questionRow) {
 		if q.Reach[t.With] == Sending {
 			q.Reach[t.With] = Unreached
 		}

@@ -7,7 +7,7 @@ import (
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), OnWrite: s.Wrote, Run: s.Run}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), OnWrite: s.Wrote, Run: s.Run, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events. Secrecy and a restriction are no facts: Tidy follows those.

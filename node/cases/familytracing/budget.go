@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -18,6 +19,8 @@ type countRow struct {
 	Days map[domain.Day]int `json:"days"`
 }
 
+var tracingCountsTable = stored.Table[countRow]{Name: table.TracingCounts}
+
 // budgetDay is that of Jakarta, so that the asker and all holders count the same.
 func (s *Service) budgetDay() domain.Day {
 	return domain.DayOf(s.cfg.Clock().In(time.FixedZone("WIB", 7*60*60)))
@@ -26,12 +29,12 @@ func (s *Service) budgetDay() domain.Day {
 // count takes one question from the budget of a balai, if one is left.
 func (s *Service) count(tx domain.Tx, asker domain.BalaiCode) (within bool, err error) {
 	row, today := countRow{Days: map[domain.Day]int{}}, s.budgetDay()
-	if _, err := tx.Get(table.TracingCounts, domain.NodeOwner, string(asker), &row); err != nil || row.Days[today] >= DailyBudget {
+	if _, err := tracingCountsTable.Get(tx, domain.NodeOwner, asker, &row); err != nil || row.Days[today] >= DailyBudget {
 		return false, err
 	}
 	row.Days[today]++
 	maps.DeleteFunc(row.Days, func(day domain.Day, _ int) bool { return day <= today.Plus(-CountedDays) })
-	err = tx.Put(table.TracingCounts, domain.NodeOwner, string(asker), row)
+	err = tracingCountsTable.Put(tx, domain.NodeOwner, asker, row)
 	return err == nil, err
 }
 
@@ -40,7 +43,7 @@ type counts map[domain.BalaiCode][2]int
 
 func countsOf(tx domain.Tx, today domain.Day) (counts, error) {
 	all := counts{}
-	return all, tx.Each(table.TracingCounts, domain.NodeOwner, "", func(asker string, decode func(any) error) (bool, error) {
+	return all, tracingCountsTable.Scan(tx, domain.NodeOwner, "", func(asker string, decode func(*countRow) error) (bool, error) {
 		var row countRow
 		err, sum := decode(&row), 0
 		for day, n := range row.Days {

@@ -105,6 +105,8 @@ type contactRow struct {
 	Said       int       `json:"said,omitempty"`
 }
 
+var tracingContactsTable = stored.Table[contactRow]{Name: table.TracingContacts}
+
 // due is how much may be sent by now.
 func (c contactRow) due() int {
 	switch {
@@ -117,7 +119,7 @@ func (c contactRow) due() int {
 }
 
 func (c contactRow) save(tx domain.Tx, m TrackingRecord) error {
-	if err := tx.Put(table.TracingContacts, string(m.Case), m.ID, c); err != nil {
+	if err := tracingContactsTable.Put(tx, m.Case, m.ID, c); err != nil {
 		return err
 	}
 	return m.put(tx)
@@ -153,7 +155,7 @@ var errEnded = domain.Conflict.Because("this contact has ended")
 
 func openContact(tx domain.Tx, of domain.CaseID, id string) (m TrackingRecord, c contactRow, err error) {
 	m, err1 := trackingRecordOf(tx, id)
-	found, err2 := tx.Get(table.TracingContacts, string(of), id, &c)
+	found, err2 := tracingContactsTable.Get(tx, of, id, &c)
 	switch {
 	case err1 != nil || err2 != nil:
 		return m, c, cmp.Or(err1, err2)
@@ -212,7 +214,7 @@ func (s *Service) join(m *TrackingRecord, c *contactRow) {
 // endContact forgets what the other balai has said of the person. One in which nobody here agreed leaves no row.
 func (s *Service) endContact(tx domain.Tx, m TrackingRecord) error {
 	var c contactRow
-	if found, err := tx.Get(table.TracingContacts, string(m.Case), m.ID, &c); err != nil || !found {
+	if found, err := tracingContactsTable.Get(tx, m.Case, m.ID, &c); err != nil || !found {
 		return err
 	}
 	if !c.Agreed {
@@ -223,7 +225,7 @@ func (s *Service) endContact(tx domain.Tx, m TrackingRecord) error {
 	} else {
 		c.Them = Colleague{}
 	}
-	return tx.Put(table.TracingContacts, string(m.Case), m.ID, c)
+	return tracingContactsTable.Put(tx, m.Case, m.ID, c)
 }
 
 // A Reunion says that a person and their family have found each other.
@@ -249,7 +251,7 @@ func (s *Service) Reunite(ctx context.Context, by domain.Actor, id domain.CaseID
 		if day > s.cfg.Today() || day < domain.DayOf(c.Since.In(s.cfg.Zone)) {
 			f.Addf("day", "must lie between the beginning of the contact and today")
 		}
-		all, err := stored.Rows[contactRow](r, table.TracingContacts, id)
+		all, err := tracingContactsTable.Rows(r, id)
 		if err = cmp.Or(err, domain.JoinFieldErrors(f...)); err != nil {
 			return err
 		}

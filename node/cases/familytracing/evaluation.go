@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // The asker fetches each evaluation over the connection that has brought its blinded keys. If the holder
@@ -27,7 +26,7 @@ func (s *Service) Give(_ context.Context, from peer.Caller, id string) (content 
 	}
 	var h heardRow
 	err = s.cfg.Store.View(func(tx domain.Tx) error {
-		_, err := tx.Get(table.TracingHeard, domain.NodeOwner, heardID(from.Balai, id), &h)
+		_, err := tracingHeardTable.Get(tx, domain.NodeOwner, heardID(from.Balai, id), &h)
 		return err
 	})
 	if err == nil && h.Evaluated == nil {
@@ -43,7 +42,7 @@ func (s *Service) Fetch(ctx context.Context) error {
 		open, err := trackingRecords(tx, func(m TrackingRecord) bool { return m.Kind == aQuestion && !m.Ended })
 		for _, m := range open {
 			var q questionRow
-			_, failed := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q)
+			_, failed := tracingQuestionsTable.Get(tx, m.Case, m.ID, &q)
 			for code := range q.Ready {
 				ready[code] = append(ready[code], m.ID)
 			}
@@ -105,5 +104,5 @@ func (s *Service) takeEvaluation(tx domain.Tx, from domain.BalaiCode, id string,
 	default:
 		q.Reach[from] = Unreached
 	}
-	return tx.Put(table.TracingQuestions, string(m.Case), id, q)
+	return tracingQuestionsTable.Put(tx, m.Case, id, q)
 }

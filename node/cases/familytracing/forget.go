@@ -12,7 +12,7 @@ import (
 func (s *Service) tableHooks() []feature.TableHooks {
 	return []feature.TableHooks{{
 		Table: table.TracingMatters,
-		Search: feature.Each(table.TracingMatters, func(_ domain.Tx, m TrackingRecord, r *feature.Row) error {
+		Search: feature.Each(tracingMattersTable, func(_ domain.Tx, m TrackingRecord, r *feature.Row) error {
 			r.Cases = []domain.CaseID{m.Case}
 			return nil
 		}),
@@ -27,7 +27,7 @@ func (s *Service) tableHooks() []feature.TableHooks {
 // erase takes back what other balai have, and keeps only the ids by which that is said again.
 func (s *Service) erase(ctx context.Context, erased feature.Who, rows []feature.Row) error {
 	s.list.drop(erased.Cases...)
-	s.list.touchAll()
+	s.list.follower.Reset() // if the erasure fails, the dropped cases must come back
 	return feature.Change(ctx, s.cfg.Store, rows, func(tx domain.Tx, r feature.Row) error {
 		m, err := trackingRecordOf(tx, r.ID)
 		if err != nil || m.ID == "" {
@@ -56,7 +56,7 @@ func (s *Service) sweepMatters(ctx context.Context) error {
 }
 
 func (s *Service) sweepHeard(ctx context.Context) error {
-	s.list.touchAll()
+	s.list.follower.Reset() // a case that did not open is tried again
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		old, err := eachHeard(tx, func(h heardRow) bool { return h.Day.Plus(table.TracingHeard.Days()) < s.cfg.Today() })
 		if err != nil {

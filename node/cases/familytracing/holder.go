@@ -25,6 +25,8 @@ type heardRow struct {
 	Over      bool        `json:"over,omitempty"` // it was taken back: Tidy ends what it has matched
 }
 
+var tracingHeardTable = stored.Table[heardRow]{Name: table.TracingHeard}
+
 func heardID(from domain.BalaiCode, question string) string { return string(from) + "/" + question }
 
 var errBadMessage = domain.Invalid.Because("this balai does not take this message")
@@ -35,7 +37,7 @@ func (s *Service) receiveStep(tx domain.Tx, from domain.BalaiCode, step question
 		return errBadMessage
 	}
 	var h heardRow
-	known, err := tx.Get(table.TracingHeard, domain.NodeOwner, heardID(from, step.ID), &h)
+	known, err := tracingHeardTable.Get(tx, domain.NodeOwner, heardID(from, step.ID), &h)
 	switch {
 	case err != nil:
 		return err
@@ -52,7 +54,7 @@ func (s *Service) receiveStep(tx domain.Tx, from domain.BalaiCode, step question
 	}
 	h.Evaluated = nil
 	tx.After(func() { loop.Wake(s.heard); loop.Wake(s.changed) })
-	return tx.Put(table.TracingHeard, domain.NodeOwner, heardID(from, step.ID), h)
+	return tracingHeardTable.Put(tx, domain.NodeOwner, heardID(from, step.ID), h)
 }
 
 // evaluate counts a question the first time that it comes. h is empty then.
@@ -70,10 +72,10 @@ func (s *Service) evaluate(tx domain.Tx, from domain.BalaiCode, step questionSte
 		}
 		h.Day = s.cfg.Today()
 	}
-	return tx.Put(table.TracingHeard, domain.NodeOwner, heardID(from, step.ID), h)
+	return tracingHeardTable.Put(tx, domain.NodeOwner, heardID(from, step.ID), h)
 }
 
-const keyRow = "tracing key" // in Settings
+var keyRow = stored.Setting[storedKey]{ID: "tracing key"} // in Settings
 
 // storedKey is the row keyRow. Each quarter has another, so that seals of earlier ones can be tried no more.
 type storedKey struct {
@@ -86,7 +88,7 @@ func (k storedKey) derive() (*oprf.Key, error) { return oprf.NewKey(k.Seed, "SER
 func quarterOf(t time.Time) string { return fmt.Sprintf("%d-%d", t.Year(), (t.Month()+2)/3) }
 
 func readKey(tx domain.Tx) (storedKey, error) {
-	return stored.Row[storedKey](tx, table.Settings, domain.NodeOwner, keyRow)
+	return keyRow.Value(tx)
 }
 
 // key makes the first one if there is none.
@@ -94,7 +96,7 @@ func (s *Service) key(tx domain.Tx) (*oprf.Key, error) {
 	k, err := readKey(tx)
 	if err == nil && k.Seed == nil {
 		k = storedKey{quarterOf(s.cfg.Now()), oprf.NewSeed()}
-		err = tx.Put(table.Settings, domain.NodeOwner, keyRow, k)
+		err = keyRow.Put(tx, k)
 	}
 	if err != nil {
 		return nil, err
@@ -104,7 +106,7 @@ func (s *Service) key(tx domain.Tx) (*oprf.Key, error) {
 
 func eachHeard(tx domain.Tx, pick func(heardRow) bool) (map[string]heardRow, error) {
 	picked := map[string]heardRow{}
-	return picked, stored.Each(tx, table.TracingHeard, domain.NodeOwner, "", func(id string, h heardRow) error {
+	return picked, tracingHeardTable.Each(tx, domain.NodeOwner, "", func(id string, h heardRow) error {
 		if pick(h) {
 			picked[id] = h
 		}
@@ -129,7 +131,7 @@ func (s *Service) replaceKey(tx domain.Tx) error {
 		}
 	}
 	tx.After(func() { loop.Wake(s.changed) })
-	return tx.Put(table.Settings, domain.NodeOwner, keyRow, storedKey{quarterOf(s.cfg.Now()), oprf.NewSeed()})
+	return keyRow.Put(tx, storedKey{quarterOf(s.cfg.Now()), oprf.NewSeed()})
 }
 
 // Match looks up the seals that have come, gives each quarter its key, and makes the list for it before
@@ -218,7 +220,7 @@ func (s *Service) open(tx domain.Tx, c domain.Case, sealed oprf.Sealed) (match, 
 // noteMatches is one commit, with or without a match.
 func (s *Service) noteMatches(tx domain.Tx, from domain.BalaiCode, question string, found []match) error {
 	var h heardRow
-	if _, err := tx.Get(table.TracingHeard, domain.NodeOwner, heardID(from, question), &h); err != nil || h.Sealed == nil {
+	if _, err := tracingHeardTable.Get(tx, domain.NodeOwner, heardID(from, question), &h); err != nil || h.Sealed == nil {
 		return err // it was taken back meanwhile
 	}
 	for _, one := range found {
@@ -237,5 +239,5 @@ func (s *Service) noteMatches(tx domain.Tx, from domain.BalaiCode, question stri
 		}
 	}
 	h.Sealed, h.Done = nil, true // what Give returns stays, or the asker could see how long this has taken
-	return tx.Put(table.TracingHeard, domain.NodeOwner, heardID(from, question), h)
+	return tracingHeardTable.Put(tx, domain.NodeOwner, heardID(from, question), h)
 }

@@ -3,14 +3,16 @@ package familytracing
 import (
 	"bytes"
 	"context"
-	"errors"
 	"hash/maphash"
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"serasi/node/cases/familytracing/oprf"
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -22,9 +24,10 @@ type list struct {
 	key  *oprf.Key
 	salt maphash.Seed
 
-	mu      sync.Mutex // guards those below
-	cases   map[domain.CaseID]listed
-	touched map[domain.CaseID]bool // nil: all are
+	follower rowcache.Follower
+
+	mu    sync.Mutex // guards cases
+	cases map[domain.CaseID]listed
 }
 
 type listed struct {
@@ -34,22 +37,6 @@ type listed struct {
 
 // casesPerView keeps each view short.
 const casesPerView = 200
-
-// touch has a case read again before the next look-up.
-func (l *list) touch(id domain.CaseID) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.touched != nil {
-		l.touched[id] = true
-	}
-}
-
-// touchAll is for what no write tells of, such as a restriction that has gone with an erased case.
-func (l *list) touchAll() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.touched = nil
-}
 
 func (l *list) drop(ids ...domain.CaseID) {
 	l.mu.Lock()
@@ -70,32 +57,29 @@ func (l *list) find(tags []oprf.Tag) (ids []domain.CaseID) {
 	return ids
 }
 
-// catchUp reads the cases that were touched, or all.
-func (l *list) catchUp(ctx context.Context, store domain.Store, stored storedKey) (err error) {
-	ids, all, err := l.takeTouched(stored)
+// catchUp reads the cases whose rows have changed, or all.
+func (l *list) catchUp(ctx context.Context, store domain.Store, kept storedKey) (err error) {
 	defer func() {
 		if err != nil {
-			l.touchAll()
+			l.follower.Reset()
 		}
 	}()
-	if err == nil && all {
-		err = store.View(func(tx domain.Tx) error {
-			return tx.All(table.Cases, func(owner, _ string, _ func(any) error) (bool, error) {
-				ids[domain.CaseID(owner)] = true
-				return true, nil
-			})
-		})
+	if err := l.useKey(kept); err != nil {
+		return err
 	}
-	for some := range slices.Chunk(slices.Collect(maps.Keys(ids)), casesPerView) {
-		if err = errors.Join(err, ctx.Err()); err != nil {
-			break
-		}
+	stale, err := stored.In(store.View, l.staleCases)
+	if err != nil {
+		return err
+	}
+	for some := range slices.Chunk(stale, casesPerView) {
 		keys := map[domain.CaseID][]key{}
-		err = store.View(func(tx domain.Tx) error {
-			for _, id := range some {
-				readKeys(tx, id, keys)
+		err := store.View(func(tx domain.Tx) error {
+			tracker := rowcache.Track(tx)
+			for _, one := range some {
+				id := domain.CaseID(one.Owner)
+				l.follower.Note(tx, one, tracker.Run(one, func() { keys[id] = readKeys(tracker, id) }))
 			}
-			return nil
+			return ctx.Err()
 		})
 		if err != nil {
 			return err
@@ -106,48 +90,54 @@ func (l *list) catchUp(ctx context.Context, store domain.Store, stored storedKey
 			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (l *list) isFor(stored storedKey) bool { return l.key != nil && bytes.Equal(l.seed, stored.Seed) }
 
-func (l *list) takeTouched(stored storedKey) (ids map[domain.CaseID]bool, all bool, err error) {
+// useKey empties the list if its tags were made with another key.
+func (l *list) useKey(stored storedKey) (err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if !l.isFor(stored) {
-		if l.key, err = stored.derive(); err != nil {
-			return nil, false, err
-		}
-		l.seed, l.salt, l.cases, l.touched = stored.Seed, maphash.MakeSeed(), map[domain.CaseID]listed{}, nil
+	if l.isFor(stored) {
+		return nil
 	}
-	ids, all, l.touched = l.touched, l.touched == nil, map[domain.CaseID]bool{}
-	if all {
-		ids = map[domain.CaseID]bool{}
-		for id := range l.cases {
-			ids[id] = true
-		}
-	}
-	return ids, all, nil
+	l.seed, l.salt, l.cases = stored.Seed, maphash.MakeSeed(), map[domain.CaseID]listed{}
+	l.follower.Reset()
+	l.key, err = stored.derive()
+	return err
 }
 
-// readKeys adds the keys of a case and of the person's other cases, whose standing it may have changed.
-// A case that is gone or does not open has none, and keeps no other from being found.
-func readKeys(tx domain.Tx, id domain.CaseID, keys map[domain.CaseID][]key) {
-	keys[id] = nil
+func (l *list) staleCases(tx domain.Tx) ([]rowcache.Key, error) {
+	stale, all := l.follower.Stale(tx, time.Time{})
+	if !all {
+		return stale, nil
+	}
+	exists := map[domain.CaseID]bool{}
+	err := stored.AllIDs(tx, table.Cases, func(owner, _ string) (bool, error) {
+		stale, exists[domain.CaseID(owner)] = append(stale, rowcache.Key{Owner: owner}), true
+		return true, nil
+	})
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	maps.DeleteFunc(l.cases, func(id domain.CaseID, _ listed) bool { return !exists[id] })
+	return stale, err
+}
+
+// readKeys returns the keys of a case. A case that is gone or does not open has none, and keeps no other from being found.
+func readKeys(tx domain.Tx, id domain.CaseID) []key {
 	c, err := domain.CaseOf(tx, id)
 	if err != nil {
-		return
+		return nil
 	}
-	all, _ := domain.CasesIncludingConfidential(tx, c)
-	for _, one := range all {
-		keys[one.ID] = nil
-		if obstacle, err := obstacleOf(tx, one); obstacle != "" || err != nil {
-			continue
-		}
-		if p, err := domain.PersonOf(tx, one); err == nil {
-			keys[one.ID] = listedKeys(p)
-		}
+	if obstacle, err := obstacleOf(tx, c); obstacle != "" || err != nil {
+		return nil
 	}
+	p, err := domain.PersonOf(tx, c)
+	if err != nil {
+		return nil
+	}
+	return listedKeys(p)
 }
 
 func (l *list) put(id domain.CaseID, keys []key) error {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -34,6 +35,8 @@ type noticeRow struct {
 	Passed []string `json:"passed,omitempty"` // notices of other balai that were judged, as passedAs names them
 }
 
+var tracingNoticesTable = stored.Table[noticeRow]{Name: table.TracingNotices}
+
 // passedAs has the balai, because each chooses its ids itself and could take that of another's notice.
 func passedAs(of domain.BalaiCode, notice string) string { return string(of) + "/" + notice }
 
@@ -56,7 +59,7 @@ func (s *Service) Post(ctx context.Context, by domain.Actor, id domain.CaseID, p
 			return domain.TooMany.Because("this balai has %d notices up; take one down first", maxNotices)
 		}
 		m, err1 := s.newMatter(r, aNotice, cmp.Or(was.ID, s.cfg.NewID()), id, NoticeDays)
-		_, err2 := r.Get(table.TracingNotices, string(id), m.ID, &n)
+		_, err2 := tracingNoticesTable.Get(r, id, m.ID, &n)
 		m.Slip, n.Notice = &Slip{m.ID, p.Traits, m.Until}, Notice{ID: m.ID, Posting: p, At: m.Since, By: by.User, Until: m.Until}
 		if err := cmp.Or(err1, err2); err != nil {
 			return err
@@ -84,7 +87,7 @@ func (p Posting) check(now time.Time) []domain.FieldError {
 // saveNotice also says whether somebody has pairs to read.
 func (s *Service) saveNotice(tx domain.Tx, m TrackingRecord, n noticeRow) error {
 	s.want(&m, s.wantOf(n, s.board()))
-	if err := tx.Put(table.TracingNotices, string(m.Case), m.ID, n); err != nil {
+	if err := tracingNoticesTable.Put(tx, m.Case, m.ID, n); err != nil {
 		return err
 	}
 	return m.put(tx)
@@ -133,7 +136,7 @@ func (s *Service) Judge(ctx context.Context, by domain.Actor, id domain.CaseID, 
 	return s.cfg.WriteCase(ctx, by, Right, "judge a notice", id, func(r *domain.GuardedTx, c domain.Case) error {
 		var n noticeRow
 		m, err1 := trackingRecordOf(r, notice)
-		found, err2 := r.Get(table.TracingNotices, string(id), notice, &n)
+		found, err2 := tracingNoticesTable.Get(r, id, notice, &n)
 		switch err := cmp.Or(err1, err2); {
 		case err != nil || !found:
 			return cmp.Or(err, errNoTrackingRecord)

@@ -76,7 +76,7 @@ func isUnwilling(tx domain.Tx, cases ...domain.Case) (bool, error) {
 		if pending, err := revocation.PendingFor(tx, c.ID); err != nil || pending.Has(table.TracingOptOut) {
 			return true, err
 		}
-		wishes, err := care.RecordsOf[care.TracingWish](tx, table.TracingWishes, c.ID)
+		wishes, err := care.RecordsOf(tx, care.TracingWishesTable, c.ID)
 		if err != nil {
 			return false, err
 		}
@@ -116,7 +116,7 @@ func (s *Service) mayLeave(tx domain.Tx, id domain.CaseID, to domain.BalaiCode) 
 func (s *Service) SetWish(ctx context.Context, by domain.Actor, id domain.CaseID, wish care.TracingWish) error {
 	by.TakesBack = wish.Unwilling
 	return s.cfg.WriteCase(ctx, by, Right, "tracing wish", id, func(r *domain.GuardedTx, c domain.Case) error {
-		_, err := caseload.SaveRecord(s.cfg.Cases, r, by.User, table.TracingWishes, care.Record[care.TracingWish]{Case: id, Data: wish})
+		_, err := caseload.SaveRecord(s.cfg.Cases, r, by.User, care.TracingWishesTable, care.Record[care.TracingWish]{Case: id, Data: wish})
 		if err != nil || !wish.Unwilling {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/cases/familytracing/oprf"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/loop"
@@ -73,6 +74,8 @@ type questionRow struct {
 	Tries  map[domain.BalaiCode]int    `json:"tries,omitempty"`  // how often it was begun again
 	Failed map[domain.BalaiCode][]byte `json:"failed,omitempty"` // the stated key that an evaluation did not fit
 }
+
+var tracingQuestionsTable = stored.Table[questionRow]{Name: table.TracingQuestions}
 
 func (q questionRow) request() oprf.Request { return oprf.NewRequest(q.Keys.inputs(q.Seed), q.Seed) }
 
@@ -178,7 +181,7 @@ func (s *Service) sendBlinded(tx domain.Tx, m TrackingRecord, q *questionRow, ba
 			return err
 		}
 	}
-	return tx.Put(table.TracingQuestions, string(m.Case), q.ID, *q)
+	return tracingQuestionsTable.Put(tx, m.Case, q.ID, *q)
 }
 
 func stepMessage(m TrackingRecord, to domain.BalaiCode, step string, body questionStep) peerqueue.Message {
@@ -192,7 +195,7 @@ func openQuestion(tx domain.Tx, id string, with domain.BalaiCode) (m TrackingRec
 	if m, err = trackingRecordOf(tx, id); err != nil || m.Kind != aQuestion || m.Ended {
 		return m, q, false, err
 	}
-	_, err = tx.Get(table.TracingQuestions, string(m.Case), id, &q)
+	_, err = tracingQuestionsTable.Get(tx, m.Case, id, &q)
 	return m, q, err == nil && q.Reach[with] != "", err
 }
 
@@ -278,7 +281,7 @@ func (s *Service) stepDone(tx domain.Tx, sent peerqueue.Message, outcome peerque
 	default:
 		q.Reach[sent.To] = Unreached
 	}
-	return tx.Put(table.TracingQuestions, string(m.Case), id, q)
+	return tracingQuestionsTable.Put(tx, m.Case, id, q)
 }
 
 // sealedText is all that a match opens: why somebody asks, and who.

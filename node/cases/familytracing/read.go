@@ -8,7 +8,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A File is the tracing in one case. Each list has the newest first.
@@ -45,9 +44,9 @@ func (s *Service) File(ctx context.Context, by domain.Actor, id domain.CaseID) (
 }
 
 func (s *Service) readMatters(tx domain.Tx, id domain.CaseID, f *File) error {
-	questions, err1 := stored.Rows[questionRow](tx, table.TracingQuestions, id)
-	notices, err2 := stored.Rows[noticeRow](tx, table.TracingNotices, id)
-	contacts, err3 := stored.Rows[contactRow](tx, table.TracingContacts, id)
+	questions, err1 := tracingQuestionsTable.Rows(tx, id)
+	notices, err2 := tracingNoticesTable.Rows(tx, id)
+	contacts, err3 := tracingContactsTable.Rows(tx, id)
 	for _, q := range questions {
 		f.Questions = append(f.Questions, q.Question)
 	}

@@ -2,8 +2,6 @@ package familytracing
 
 import (
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -20,7 +18,7 @@ func (*Service) shares() []feature.Share {
 
 // contactsOf goes by the yes, and not by what was sent: that may be held back for a secret episode.
 func contactsOf(tx domain.Tx, c domain.Case) (list []feature.Holding, _ error) {
-	all, err := stored.Rows[contactRow](tx, table.TracingContacts, c.ID)
+	all, err := tracingContactsTable.Rows(tx, c.ID)
 	for _, one := range all {
 		if one.Agreed {
 			list = append(list, feature.Holding{Thing: feature.Thing{Way: wayContact, Ref: one.ID}, Holder: one.Balai, Since: one.Since, Recalls: true})

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // A chore is what is to be done about one matter.
@@ -135,8 +134,8 @@ func (s *Service) choreOf(tx domain.Tx, m TrackingRecord, stated board) (chore, 
 	}
 	var contact contactRow
 	var heard heardRow
-	_, err1 := tx.Get(table.TracingContacts, string(m.Case), m.ID, &contact)
-	_, err2 := tx.Get(table.TracingHeard, domain.NodeOwner, heardID(m.Balai, m.TheirEnd), &heard)
+	_, err1 := tracingContactsTable.Get(tx, m.Case, m.ID, &contact)
+	_, err2 := tracingHeardTable.Get(tx, domain.NodeOwner, heardID(m.Balai, m.TheirEnd), &heard)
 	switch {
 	case err1 != nil || err2 != nil:
 		return nil, cmp.Or(err1, err2)
@@ -154,7 +153,7 @@ func (s *Service) expire(tx domain.Tx, m TrackingRecord) error {
 		return s.end(tx, m, true)
 	}
 	var q questionRow
-	_, err := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q)
+	_, err := tracingQuestionsTable.Get(tx, m.Case, m.ID, &q)
 	if err != nil {
 		return err
 	}
@@ -168,7 +167,7 @@ func (s *Service) expire(tx domain.Tx, m TrackingRecord) error {
 
 func (s *Service) choreOfNotice(tx domain.Tx, m TrackingRecord, restored bool, stated board) (chore, error) {
 	var n noticeRow
-	if _, err := tx.Get(table.TracingNotices, string(m.Case), m.ID, &n); err != nil {
+	if _, err := tracingNoticesTable.Get(tx, m.Case, m.ID, &n); err != nil {
 		return nil, err
 	}
 	if n.Paused == restored && m.Wants == s.wantOf(n, stated) {
@@ -180,7 +179,7 @@ func (s *Service) choreOfNotice(tx domain.Tx, m TrackingRecord, restored bool, s
 
 func (s *Service) choreOfQuestion(tx domain.Tx, m TrackingRecord, stated board) (chore, error) {
 	var q questionRow
-	if _, err := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q); err != nil || len(q.provable(stated)) == 0 {
+	if _, err := tracingQuestionsTable.Get(tx, m.Case, m.ID, &q); err != nil || len(q.provable(stated)) == 0 {
 		return nil, err
 	}
 	return func(tx domain.Tx) (err error) {

@@ -81,24 +81,18 @@ func New(cfg Config) (*Service, error) {
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
 	s := &Service{cfg: cfg, changed: make(chan struct{}, 1), heard: make(chan struct{}, 1), ready: make(chan struct{}, 1)}
+	s.list.follower.Owners = table.Cases
 	s.post = cfg.Courier.Join("tracing", openTrackingRecords{s})
 	peerqueue.Handle(s.post, questionKind, peerqueue.Handler[questionStep]{Receive: s.receiveStep, Done: s.stepDone})
 	peerqueue.Handle(s.post, wordKind, peerqueue.Handler[word]{Receive: s.receiveWord})
 	return s, nil
 }
 
-// Wrote is told of each row that the store has written.
-func (s *Service) Wrote(t table.Name, owner, id string) {
-	switch t {
-	case table.Settings:
-		if c, isPending := revocation.CaseOfPendingRow(id); isPending {
-			s.list.touch(c)
-			loop.Wake(s.changed)
-		}
-	case table.Cases, table.Persons, table.Limits, table.Consents, table.FormAnswers, table.FormSheets, table.Decisions, table.TracingWishes:
-		s.list.touch(domain.CaseID(owner))
-		loop.Wake(s.changed)
-	case table.TracingMatters, table.TracingContacts, table.TracingNotices, table.TracingCounts:
+// Wrote is told of each row that the store has written. It wakes Tidy, so that a notice comes down at once.
+func (s *Service) Wrote(t table.Name, _, id string) {
+	_, isPending := revocation.CaseOfPendingRow(id)
+	isOwn := t == table.TracingMatters || t == table.TracingContacts || t == table.TracingNotices || t == table.TracingCounts
+	if isPending || isOwn || t.ChangesACase() {
 		loop.Wake(s.changed)
 	}
 }

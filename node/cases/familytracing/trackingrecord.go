@@ -56,11 +56,13 @@ type TrackingRecord struct {
 	Reunited bool             `json:"reunited,omitempty"`
 }
 
+var tracingMattersTable = stored.Table[TrackingRecord]{Name: table.TracingMatters}
+
 // IsContact reports whether r has a page of its own under its case.
 func (r TrackingRecord) IsContact() bool { return r.Kind == aContact }
 
 func (r TrackingRecord) put(tx domain.Tx) error {
-	return tx.Put(table.TracingMatters, domain.NodeOwner, r.ID, r)
+	return tracingMattersTable.Put(tx, domain.NodeOwner, r.ID, r)
 }
 
 func (s *Service) want(m *TrackingRecord, what string) {
@@ -76,11 +78,11 @@ func (s *Service) newMatter(tx domain.Tx, kind, id string, of domain.CaseID, day
 
 // trackingRecordOf is the zero TrackingRecord if there is none.
 func trackingRecordOf(tx domain.Tx, id string) (TrackingRecord, error) {
-	return stored.Row[TrackingRecord](tx, table.TracingMatters, domain.NodeOwner, id)
+	return tracingMattersTable.Row(tx, domain.NodeOwner, id)
 }
 
 func trackingRecords(tx domain.Tx, pick func(TrackingRecord) bool) ([]TrackingRecord, error) {
-	all, err := stored.Rows[TrackingRecord](tx, table.TracingMatters, domain.NodeOwner)
+	all, err := tracingMattersTable.Rows(tx, domain.NodeOwner)
 	return slices.DeleteFunc(all, func(m TrackingRecord) bool { return !pick(m) }), err
 }
 
@@ -112,11 +114,11 @@ func (s *Service) end(tx domain.Tx, m TrackingRecord, recall bool) (err error) {
 	m.Ended, m.Wants, m.Slip = true, "", nil
 	switch id := string(m.Case); m.Kind {
 	case aQuestion:
-		if err := change(tx, table.TracingQuestions, id, m.ID, func(q *questionRow) { q.Ended, q.Seed = s.cfg.Today(), nil }); err != nil {
+		if err := change(tx, tracingQuestionsTable, id, m.ID, func(q *questionRow) { q.Ended, q.Seed = s.cfg.Today(), nil }); err != nil {
 			return err
 		}
 	case aNotice:
-		if err := change(tx, table.TracingNotices, id, m.ID, func(n *noticeRow) { n.Ended, n.Passed = s.cfg.Today(), nil }); err != nil {
+		if err := change(tx, tracingNoticesTable, id, m.ID, func(n *noticeRow) { n.Ended, n.Passed = s.cfg.Today(), nil }); err != nil {
 			return err
 		}
 	default:
@@ -128,13 +130,13 @@ func (s *Service) end(tx domain.Tx, m TrackingRecord, recall bool) (err error) {
 }
 
 // change writes a row of a case again, unless it is gone.
-func change[T any](tx domain.Tx, t table.Name, owner, id string, f func(*T)) error {
+func change[T any](tx domain.Tx, t stored.Table[T], owner, id string, f func(*T)) error {
 	var row T
-	if found, err := tx.Get(t, owner, id, &row); err != nil || !found {
+	if found, err := t.Get(tx, owner, id, &row); err != nil || !found {
 		return err
 	}
 	f(&row)
-	return tx.Put(t, owner, id, row)
+	return t.Put(tx, owner, id, row)
 }
 
 func (s *Service) recall(tx domain.Tx, m *TrackingRecord) (err error) {

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -62,7 +61,7 @@ func (s *Service) receiveWord(tx domain.Tx, from domain.BalaiCode, w word) error
 		return s.receiveOver(tx, m, w.Reunited)
 	}
 	var c contactRow
-	if found, err := tx.Get(table.TracingContacts, string(m.Case), m.ID, &c); err != nil || !found {
+	if found, err := tracingContactsTable.Get(tx, m.Case, m.ID, &c); err != nil || !found {
 		return err
 	}
 	if c.Them, c.TheyAgreed = w.Who, true; !c.Agreed {
@@ -112,7 +111,7 @@ func (s *Service) receiveFirstWord(tx domain.Tx, from domain.BalaiCode, w word) 
 	if err := c.save(tx, m); err != nil {
 		return err
 	}
-	return change(tx, table.TracingNotices, string(ours.Case), ours.ID, func(n *noticeRow) {
+	return change(tx, tracingNoticesTable, string(ours.Case), ours.ID, func(n *noticeRow) {
 		n.Passed = append(n.Passed, passedAs(from, w.From))
 	})
 }

@@ -18,6 +18,7 @@ import (
 	"serasi/node/cluster/peer"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
@@ -133,6 +134,7 @@ func (b *balai) start() {
 		}
 		return []code{"SRK", "BKS", "OLD"}
 	}
+	b.store.KeepHistory()
 	b.facts = new(feature.Facts)
 	base := featuretest.Base(b.code, b.store, b.clock)
 	base.NewID, base.Facts, base.Store = b.newID, b.facts, watchedStore{b.store, b}
@@ -190,7 +192,7 @@ type watchedStore struct {
 }
 
 func (s watchedStore) View(f func(domain.Tx) error) error {
-	return s.Store.View(func(tx domain.Tx) error { return f(watchedTx{tx, s.b}) })
+	return s.Store.View(func(tx domain.Tx) error { return f(watchedView{watchedTx{tx, s.b}, tx.(rowcache.History)}) })
 }
 
 func (s watchedStore) Update(ctx context.Context, f func(domain.Tx) error) error {
@@ -201,6 +203,11 @@ func (s watchedStore) Update(ctx context.Context, f func(domain.Tx) error) error
 type watchedTx struct {
 	domain.Tx
 	b *balai
+}
+
+type watchedView struct {
+	watchedTx
+	rowcache.History
 }
 
 func (x watchedTx) Get(t table.Name, owner, id string, into any) (bool, error) {
@@ -329,7 +336,7 @@ func (b *balai) board() []familytracing.Posted {
 // wants are what waits for somebody.
 func (b *balai) wants() (all []string) {
 	b.is(b.store.View(func(tx domain.Tx) error {
-		list, err := stored.Rows[familytracing.TrackingRecord](tx, table.TracingMatters, domain.NodeOwner)
+		list, err := stored.As[familytracing.TrackingRecord](table.TracingMatters).Rows(tx, domain.NodeOwner)
 		for _, m := range list {
 			if m.Wants != "" {
 				all = append(all, m.Wants)

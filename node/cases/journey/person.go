@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -17,14 +15,14 @@ import (
 // person was not at the sender. A new offer therefore brings nobody back.
 func TransferOf(tx domain.Tx, c domain.Case) (open referral.Stored, err error) {
 	if c.State == domain.OnOffer || c.State == domain.Arriving {
-		open, err = stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, c.Handoff)
+		open, err = referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, c.Handoff)
 	}
 	earlier, place := cmp.Or(c.Lapsed, c.Unsettled), PlaceOf(open)
 	hasMove := place != NoJourney && place != NotDeparted
 	if err != nil || hasMove || earlier == "" {
 		return open, err
 	}
-	return stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, earlier)
+	return referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, earlier)
 }
 
 // HasLeft reports whether the person of a case is being sent away from this balai, and has set out.

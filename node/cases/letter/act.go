@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -373,7 +372,7 @@ func (svc *Service) Attach(ctx context.Context, by domain.Actor, id ID, version 
 		case f.c == nil:
 			return domain.Conflict.Because("there is no case here yet to keep the scan with")
 		}
-		v, err := stored.Need[domain.Document](f.tx, table.Documents, f.c.ID, doc, domain.NotFound.Because("there is no such document"))
+		v, err := domain.DocumentsTable.Need(f.tx, f.c.ID, doc, domain.NotFound.Because("there is no such document"))
 		if err != nil {
 			return err
 		}

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
@@ -104,7 +103,7 @@ func TestAnErasedAnswerIsLikeAnUnknownLetter(t *testing.T) {
 	_, err := w.Get(t.Context(), admin, id)
 	w.kind(err, domain.Forbidden)
 	w.ok(w.store.Update(t.Context(), func(tx domain.Tx) error {
-		card, err := stored.Row[letter.CardRow](tx, table.LetterCards, domain.NodeOwner, id)
+		card, err := letter.LetterCardsTable.Row(tx, domain.NodeOwner, id)
 		return errors.Join(err, tx.Delete(table.Letters, card.Owner, string(id)))
 	}))
 	_, err = w.Get(t.Context(), admin, id)

@@ -9,8 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -37,7 +35,7 @@ func (svc *Service) Dispatches(ctx context.Context, by domain.Actor) ([]Dispatch
 	list := []Dispatch{}
 	since := svc.cfg.Clock().AddDate(0, 0, -sentDays)
 	err := svc.cfg.Read(ctx, by, domain.KeepLetters, ofDispatch, func(r *domain.GuardedTx) error {
-		cards, err := stored.Rows[CardRow](r, table.LetterCards, domain.NodeOwner)
+		cards, err := LetterCardsTable.Rows(r, domain.NodeOwner)
 		for _, k := range cards {
 			if k.State == Delivered && k.Changed.Before(since) {
 				continue
@@ -65,7 +63,7 @@ func (svc *Service) openForDispatch(r *domain.GuardedTx, k CardRow) (*file, erro
 	}
 	c, byPost, err := r.Listed(domain.KeepLetters, k.Case)
 	if byPost && k.Handoff != "" {
-		byPost, err = r.Get(table.Outsides, string(k.Case), string(k.Handoff), &referral.PartnerReferral{})
+		byPost, err = referral.OutsidesTable.Get(r, k.Case, k.Handoff, &referral.PartnerReferral{})
 	}
 	if err != nil || !byPost {
 		return nil, cmp.Or(err, errNoLetter)

@@ -12,7 +12,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/copyrules"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
@@ -315,7 +314,7 @@ var paperWords = map[string]string{
 // ofPapers lists the kinds of the documents, not their titles, which may say
 // anything.
 func (svc *Service) ofPapers(tx domain.Tx, c *domain.Case, f facts) error {
-	list, err := stored.Rows[domain.Document](tx, table.Documents, c.ID)
+	list, err := domain.DocumentsTable.Rows(tx, c.ID)
 	if err != nil {
 		return err
 	}
@@ -337,14 +336,14 @@ func (svc *Service) ofPapers(tx domain.Tx, c *domain.Case, f facts) error {
 
 // ofCare takes the conference, the services and the end of the case.
 func (svc *Service) ofCare(tx domain.Tx, c *domain.Case, f facts) error {
-	meetings, err := newest[care.Conference](tx, table.Conferences, c.ID)
+	meetings, err := newest(tx, care.ConferencesTable, c.ID)
 	if err != nil {
 		return err
 	}
 	if len(meetings) > 0 {
 		f.set("conference", indonesianDay(string(meetings[0].Data.Day)))
 	}
-	services, err := newest[care.Service](tx, table.Services, c.ID)
+	services, err := newest(tx, care.ServicesTable, c.ID)
 	if err != nil {
 		return err
 	}
@@ -355,7 +354,7 @@ func (svc *Service) ofCare(tx domain.Tx, c *domain.Case, f facts) error {
 		}
 	}
 	f.set("given", strings.Join(given, "\n"))
-	ends, err := newest[care.Discharge](tx, table.Discharges, c.ID)
+	ends, err := newest(tx, care.DischargesTable, c.ID)
 	if err != nil || len(ends) == 0 {
 		return err
 	}
@@ -382,7 +381,7 @@ const reportForm = "F9"
 
 // ofReport takes the newest social report form, without the sections that are more confidential than the case.
 func (svc *Service) ofReport(tx domain.Tx, c *domain.Case, f facts) error {
-	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, c.ID)
+	sheets, err := forms.FormSheetsTable.Rows(tx, c.ID)
 	if err != nil {
 		return err
 	}
@@ -395,7 +394,7 @@ func (svc *Service) ofReport(tx domain.Tx, c *domain.Case, f facts) error {
 	if last == nil {
 		return nil
 	}
-	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
+	answers, err := forms.FormAnswersTable.Rows(tx, c.ID)
 	if err != nil {
 		return err
 	}
@@ -414,8 +413,8 @@ func (svc *Service) ofReport(tx domain.Tx, c *domain.Case, f facts) error {
 }
 
 // newest reads records of care, the newest first.
-func newest[T any](tx domain.Tx, t table.Name, owner domain.CaseID) ([]care.Record[T], error) {
-	list, err := stored.Rows[care.Record[T]](tx, t, owner)
+func newest[T any](tx domain.Tx, t stored.Table[care.Record[T]], owner domain.CaseID) ([]care.Record[T], error) {
+	list, err := t.Rows(tx, owner)
 	slices.SortStableFunc(list, func(a, b care.Record[T]) int { return b.Written.Compare(a.Written) })
 	return list, err
 }

@@ -6,8 +6,6 @@ import (
 	"fmt"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -35,7 +33,7 @@ type file struct {
 }
 
 func cardOf(tx domain.Tx, id ID) (CardRow, error) {
-	return stored.Need[CardRow](tx, table.LetterCards, domain.NodeOwner, id, errNoLetter)
+	return LetterCardsTable.Need(tx, domain.NodeOwner, id, errNoLetter)
 }
 
 // load reads a letter and its case. One that was erased is like one that never was.
@@ -45,7 +43,7 @@ func load(tx domain.Tx, id ID) (*file, error) {
 		return nil, err
 	}
 	var row letterRow
-	found, err := tx.Get(table.Letters, k.Owner, string(id), &row)
+	found, err := letterRowsTable.Get(tx, k.Owner, id, &row)
 	if err != nil {
 		return nil, fmt.Errorf("read letter %s: %w", id, err)
 	}
@@ -89,7 +87,7 @@ func caseIDOf(tx domain.Tx, id domain.CaseID, handoff domain.HandoffID) (domain.
 	if id != "" || handoff == "" {
 		return id, nil
 	}
-	h, err := stored.Row[referral.Handoff](tx, table.Handoffs, domain.NodeOwner, handoff)
+	h, err := referral.HandoffsTable.Row(tx, domain.NodeOwner, handoff)
 	return h.Case, err
 }
 
@@ -124,10 +122,10 @@ func (f *file) put() error {
 	if f.source != nil && !f.followsCase() {
 		f.source.Parts = trimSource(f.source.Parts, f.l.Parts)
 	}
-	if err := f.tx.Put(table.Letters, f.owner, string(f.l.ID), letterRow{f.l, f.source}); err != nil {
+	if err := letterRowsTable.Put(f.tx, f.owner, f.l.ID, letterRow{f.l, f.source}); err != nil {
 		return fmt.Errorf("write letter %s: %w", f.l.ID, err)
 	}
-	if err := f.tx.Put(table.LetterCards, domain.NodeOwner, string(f.l.ID), CardRow{
+	if err := LetterCardsTable.Put(f.tx, domain.NodeOwner, f.l.ID, CardRow{
 		Filing: f.l.Filing(),
 		Owner:  f.owner,
 	}); err != nil {

@@ -42,6 +42,8 @@ type letterRow struct {
 	Source *source `json:"source,omitempty"`
 }
 
+var letterRowsTable = stored.Table[letterRow]{Name: table.Letters}
+
 const healthKey = "health"
 
 const outdatedWords = "may quote what the case no longer says; compare it with the case, and save it again"
@@ -148,7 +150,7 @@ func (svc *Service) followConfidentiality(f *file) error {
 // guessSource is for l, a letter of an earlier release. If the person's details have changed since it was begun, they
 // are taken from the case again. After any other retraction, its writer has to check what differs from the case.
 func (svc *Service) guessSource(f *file, l Letter) (*source, error) {
-	account, err1 := stored.Row[domain.User](f.tx, table.Users, domain.NodeOwner, cmp.Or(l.By, "-"))
+	account, err1 := domain.UsersTable.Row(f.tx, domain.NodeOwner, cmp.Or(l.By, "-"))
 	guess := &source{Writer: writer{l.By, account.Roles, account.Unit}, OmitsHealth: partOf(l.Parts, healthKey).Text == ""}
 	now, err2 := svc.currentParts(f, guess)
 	person, err3 := domain.PersonOf(f.tx, *f.c)

@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -18,7 +16,7 @@ func (svc *Service) numberInGroup(f *file, s Settings) error {
 	if f.l.Handoff == "" || f.l.Replaces != "" {
 		return svc.number(f, s)
 	}
-	h, err := stored.Row[referral.Stored](f.tx, table.Handoffs, domain.NodeOwner, f.l.Handoff)
+	h, err := referral.StoredHandoffsTable.Row(f.tx, domain.NodeOwner, f.l.Handoff)
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // ID names a letter: 32 lower-case hex digits, made by the node.
@@ -233,6 +235,8 @@ type Letter struct {
 	Version uint64        `json:"version"`
 }
 
+var LettersTable = stored.Table[Letter]{Name: table.Letters}
+
 // Secret reports whether the cover must not tell who it is about.
 func (l Letter) Secret() bool { return l.Nature == SecretLetter }
 
@@ -318,6 +322,8 @@ type CardRow struct {
 	Owner string `json:"owner"`
 }
 
+var LetterCardsTable = stored.Table[CardRow]{Name: table.LetterCards}
+
 // A View is a letter as its page shows it to somebody.
 type View struct {
 	Letter  Letter `json:"letter"`
@@ -372,6 +378,8 @@ type issueRow struct {
 	Issue
 	Skipped string `json:"skipped,omitempty"` // why the node gave the number to no letter
 }
+
+var letterNumbersTable = stored.Table[issueRow]{Name: table.LetterNumbers}
 
 // A RegisterEntry is an Issue with the words that its reader may know.
 type RegisterEntry struct {

@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // List returns a page of letters, newest change first. Whoever may look for cases may see them;
@@ -37,7 +36,7 @@ func (svc *Service) list(ctx context.Context, by domain.Actor, q Query, visit ca
 
 func (svc *Service) page(tx domain.Tx, by domain.Actor, q Query, visit cardVisitor) (page domain.Page[Card], err error) {
 	var list []Card
-	err = stored.Each(tx, table.LetterCards, domain.NodeOwner, "", func(_ string, k CardRow) error {
+	err = LetterCardsTable.Each(tx, domain.NodeOwner, "", func(_ string, k CardRow) error {
 		if svc.lists(q, k.Filing) && matchesQuery(q, k.Filing) {
 			list = append(list, Card{Filing: k.Filing})
 		}
@@ -106,7 +105,7 @@ func (svc *Service) Register(ctx context.Context, by domain.Actor, year string) 
 		if err := r.May(domain.Find, nil); err != nil {
 			return err
 		}
-		return r.Each(table.LetterNumbers, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+		return letterNumbersTable.Scan(r, domain.NodeOwner, "", func(_ string, decode func(*issueRow) error) (bool, error) {
 			var row issueRow
 			if err := decode(&row); err != nil || !strings.HasPrefix(row.Date, year) {
 				return true, err

@@ -15,10 +15,10 @@ import (
 	"serasi/node/domain/disclosure"
 )
 
-// countersID is the row of Settings that says how far each register is. It is
+// countersRow is the row of Settings that says how far each register is. It is
 // written with the letter that gets the number, so that no crash gives one twice
 // or leaves a gap.
-const countersID = "letter counters"
+var countersRow = stored.Setting[counters]{ID: "letter counters"}
 
 // counters are the last serials, by register and year.
 type counters struct {
@@ -26,7 +26,7 @@ type counters struct {
 }
 
 func readCounters(tx domain.Tx) (n counters, err error) {
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, countersID, &n); err != nil {
+	if _, err := countersRow.Get(tx, &n); err != nil {
 		return n, fmt.Errorf("read the counters of letters: %w", err)
 	}
 	if n.Last == nil {
@@ -36,7 +36,7 @@ func readCounters(tx domain.Tx) (n counters, err error) {
 }
 
 func (n counters) write(tx domain.Tx) error {
-	return tx.Put(table.Settings, domain.NodeOwner, countersID, n)
+	return countersRow.Put(tx, n)
 }
 
 func rowOfSerial(register, year string, serial uint64) string {
@@ -50,15 +50,17 @@ func correctKey(id ID) string             { return "correct " + string(id) }
 func putErr(what string, err error) error { return fmt.Errorf("write %s: %w", what, err) }
 
 func (svc *Service) lookup(tx domain.Tx, key string) (string, error) {
-	return stored.Row[string](tx, table.LetterLookups, domain.NodeOwner, key)
+	return letterLookupsTable.Row(tx, domain.NodeOwner, key)
 }
 
 func (svc *Service) putLookup(tx domain.Tx, key, to string) error {
-	if err := tx.Put(table.LetterLookups, domain.NodeOwner, key, to); err != nil {
+	if err := letterLookupsTable.Put(tx, domain.NodeOwner, key, to); err != nil {
 		return putErr("a pointer to a letter", err)
 	}
 	return nil
 }
+
+var letterLookupsTable = stored.Table[string]{Name: table.LetterLookups}
 
 // sign gives the letter its number, letterhead, signature block and seal, all in
 // the transaction it is signed in.
@@ -158,14 +160,14 @@ func (svc *Service) addToRegister(f *file, signer Signer) error {
 }
 
 func (svc *Service) putEntry(tx domain.Tx, e issueRow) error {
-	if err := tx.Put(table.LetterNumbers, domain.NodeOwner, e.Row, e); err != nil {
+	if err := letterNumbersTable.Put(tx, domain.NodeOwner, e.Row, e); err != nil {
 		return putErr("the register of letters", err)
 	}
 	return nil
 }
 
 func (svc *Service) entry(tx domain.Tx, row string) (e issueRow, found bool, err error) {
-	if found, err = tx.Get(table.LetterNumbers, domain.NodeOwner, row, &e); err != nil {
+	if found, err = letterNumbersTable.Get(tx, domain.NodeOwner, row, &e); err != nil {
 		return e, false, fmt.Errorf("read the register of letters: %w", err)
 	}
 	return e, found, nil

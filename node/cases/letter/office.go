@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 )
 
 // A Span is from when to when something holds, as days 2006-01-02. An empty end
@@ -62,7 +63,7 @@ const (
 
 // SettingsRow is the row of table.Settings that holds the settings of letters. The name is
 // stored.
-const SettingsRow = "letter settings"
+var SettingsRow = stored.Setting[Settings]{ID: "letter settings"}
 
 // A Delegation lets an account sign letters on the days of its span.
 type Delegation struct {

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // oldWords are the fields into which earlier releases copied from a letter.
@@ -20,8 +20,8 @@ type oldWords struct {
 // day under an earlier release has brought back.
 func (svc *Service) DropOldWords(ctx context.Context) error {
 	// A failure in one table does not hold up the other.
-	cardsErr := rewriteOld(ctx, svc.cfg.Store, table.LetterCards, func(*CardRow, oldWords) {})
-	numbersErr := rewriteOld(ctx, svc.cfg.Store, table.LetterNumbers, func(row *issueRow, old oldWords) {
+	cardsErr := rewriteOld(ctx, svc.cfg.Store, LetterCardsTable, func(*CardRow, oldWords) {})
+	numbersErr := rewriteOld(ctx, svc.cfg.Store, letterNumbersTable, func(row *issueRow, old oldWords) {
 		if row.Letter == "" { // the node's own words, which no letter holds
 			row.Skipped = old.Cancelled
 		}
@@ -29,10 +29,10 @@ func (svc *Service) DropOldWords(ctx context.Context) error {
 	return errors.Join(cardsErr, numbersErr)
 }
 
-func rewriteOld[Row any](ctx context.Context, store domain.Store, t table.Name, keep func(*Row, oldWords)) error {
+func rewriteOld[Row any](ctx context.Context, store domain.Store, t stored.Table[Row], keep func(*Row, oldWords)) error {
 	var ids []string
 	err := store.View(func(tx domain.Tx) error {
-		return tx.Each(t, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		return stored.As[oldWords](t.Name).Scan(tx, domain.NodeOwner, "", func(id string, decode func(*oldWords) error) (bool, error) {
 			var old oldWords
 			if decode(&old) == nil && old != (oldWords{}) { // doctor tells of damage
 				ids = append(ids, id)
@@ -55,9 +55,9 @@ func rewriteOld[Row any](ctx context.Context, store domain.Store, t table.Name, 
 	return err
 }
 
-func rewriteRow[Row any](tx domain.Tx, t table.Name, id string, keep func(*Row, oldWords)) error {
+func rewriteRow[Row any](tx domain.Tx, t stored.Table[Row], id string, keep func(*Row, oldWords)) error {
 	var row Row
-	found, err := tx.Get(t, domain.NodeOwner, id, &row)
+	found, err := t.Get(tx, domain.NodeOwner, id, &row)
 	if err != nil {
 		return err
 	}
@@ -65,9 +65,9 @@ func rewriteRow[Row any](tx domain.Tx, t table.Name, id string, keep func(*Row, 
 		return nil
 	}
 	var old oldWords
-	if _, err := tx.Get(t, domain.NodeOwner, id, &old); err != nil {
+	if _, err := stored.As[oldWords](t.Name).Get(tx, domain.NodeOwner, id, &old); err != nil {
 		return err
 	}
 	keep(&row, old)
-	return tx.Put(t, domain.NodeOwner, id, row)
+	return t.Put(tx, domain.NodeOwner, id, row)
 }

@@ -5,11 +5,10 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // OwnListsRow is the row of table.Settings with the programmes and laws that a balai added. The name is stored.
-const OwnListsRow = "own lists"
+var OwnListsRow = stored.Setting[OwnLists]{ID: "own lists"}
 
 // An OwnLaw is a rule that a balai added. With the code of a built-in rule it takes that rule's place.
 type OwnLaw struct {
@@ -40,7 +39,7 @@ func (svc *Service) Laws() ([]Law, error) {
 
 func lawsOfBalai(tx domain.Tx) ([]Law, error) {
 	var own OwnLists
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, OwnListsRow, &own); err != nil {
+	if _, err := OwnListsRow.Get(tx, &own); err != nil {
 		return nil, err
 	}
 	all, err := nationalLaws(tx)

@@ -5,24 +5,24 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // publishedLawsRow is the row of table.Settings with the laws that the officers published for all balai. The name is stored.
-const publishedLawsRow = "published laws"
+var publishedLawsRow = stored.Setting[[]Law]{ID: "published laws"}
 
 // LawUses are what a rule can be the ground of.
 var LawUses = strings.Fields("atensi referral data category partner register secrecy archive staff")
 
 // PublishLaws replaces the list that the officers published before. Each rule takes the place of a built-in one with its code.
 func PublishLaws(tx domain.Tx, all []Law) error {
-	return tx.Put(table.Settings, domain.NodeOwner, publishedLawsRow, all)
+	return publishedLawsRow.Put(tx, all)
 }
 
 // nationalLaws are the built-in rules and the published ones.
 func nationalLaws(tx domain.Tx) ([]Law, error) {
 	var published []Law
-	_, err := tx.Get(table.Settings, domain.NodeOwner, publishedLawsRow, &published)
+	_, err := publishedLawsRow.Get(tx, &published)
 	all := Laws()
 	for _, law := range published {
 		all = withLaw(all, law)

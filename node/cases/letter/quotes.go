@@ -58,6 +58,8 @@ type Quoted struct {
 	QuotedBy []ID                `json:"quotedBy,omitzero"` // nil: only the numbers in Origin are known
 }
 
+var QuotedRetractionsTable = stored.ReadOnly[Quoted]{Name: table.Retractions}
+
 // Includes reports whether l is one of these letters.
 func (q Quoted) Includes(l Letter) bool {
 	if q.QuotedBy == nil {
@@ -72,11 +74,11 @@ func (f *file) quotesRetracted() (bool, error) {
 		return false, nil
 	}
 	quotes := false
-	err := stored.Each(f.tx, table.Retractions, f.c.ID, "", func(id string, q Quoted) error {
+	err := QuotedRetractionsTable.Each(f.tx, f.c.ID, "", func(id string, q Quoted) error {
 		if quotes || !q.Includes(f.l) {
 			return nil
 		}
-		r, err := stored.Row[revocation.Retraction](f.tx, table.Retractions, f.c.ID, id)
+		r, err := revocation.RetractionsTable.Row(f.tx, f.c.ID, id)
 		quotes = r.InForce()
 		return err
 	})
@@ -86,7 +88,7 @@ func (f *file) quotesRetracted() (bool, error) {
 // answerRetracted takes a retracted entry out of the drafts at once. A draft that quotes it in the
 // writer's own words goes back to the writer.
 func (svc *Service) answerRetracted(tx domain.Tx, fact feature.Retracted) error {
-	rows, err := stored.Rows[letterRow](tx, table.Letters, fact.Case.ID)
+	rows, err := letterRowsTable.Rows(tx, fact.Case.ID)
 	for _, row := range rows {
 		f := &file{tx: tx, owner: string(fact.Case.ID), l: row.Letter, source: row.Source, c: &fact.Case}
 		changed, failed := svc.follow(f, fact.Phrases...)

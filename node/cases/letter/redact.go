@@ -1,10 +1,6 @@
 package letter
 
-import (
-	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
-)
+import "serasi/node/domain"
 
 // redactedWords explains in the history of a letter why its text has gaps.
 const redactedWords = "The name of another person, who was erased, is left out of this copy. " +
@@ -16,7 +12,7 @@ const redactedWords = "The name of another person, who was erased, is left out o
 // This is the one change that a signed letter allows: the right to erasure weighs more than
 // a copy that matches its seal. The register stays as it is, so the paper is still genuine.
 func (svc *Service) Redact(tx domain.Tx, id domain.HandoffID, redact func(texts ...*string) bool) error {
-	cards, err := stored.Rows[CardRow](tx, table.LetterCards, domain.NodeOwner)
+	cards, err := LetterCardsTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return err
 	}

@@ -7,8 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/copyrules"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -57,8 +55,8 @@ func closedAnswers(viewer copyrules.Viewer, kind Kind) (map[string]string, error
 	if kind != ReportLetter {
 		return closed, nil
 	}
-	sheets, err1 := stored.Rows[forms.FormInstance](viewer.Tx, table.FormSheets, viewer.Case.ID)
-	answers, err2 := stored.Rows[forms.SavedSection](viewer.Tx, table.FormAnswers, viewer.Case.ID)
+	sheets, err1 := forms.FormSheetsTable.Rows(viewer.Tx, viewer.Case.ID)
+	answers, err2 := forms.FormAnswersTable.Rows(viewer.Tx, viewer.Case.ID)
 	for _, a := range answers {
 		sheet, _ := domain.First(sheets, func(s forms.FormInstance) bool { return s.ID == a.Sheet })
 		if !strings.HasPrefix(string(sheet.Form), reportForm) {

@@ -8,13 +8,12 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // settings returns the stored settings, or the defaults.
 func (svc *Service) settings(tx domain.Tx) (Settings, error) {
 	var s Settings
-	found, err := tx.Get(table.Settings, domain.NodeOwner, SettingsRow, &s)
+	found, err := SettingsRow.Get(tx, &s)
 	if err != nil {
 		return s, fmt.Errorf("read the settings of letters: %w", err)
 	}
@@ -64,7 +63,7 @@ func (svc *Service) SetUp(ctx context.Context, by domain.Actor, version uint64, 
 			}
 		}
 		s.Version = was.Version + 1
-		if err := r.Put(table.Settings, domain.NodeOwner, SettingsRow, s); err != nil {
+		if err := SettingsRow.Put(r, s); err != nil {
 			return putErr("the settings of letters", err)
 		}
 		return nil

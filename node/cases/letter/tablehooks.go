@@ -8,8 +8,8 @@ import (
 
 // tableHooks look after the letters about a handoff that came before its case. Each has a key of its own.
 func (svc *Service) tableHooks() []feature.TableHooks {
-	return []feature.TableHooks{{Table: table.Letters, Mend: svc.DropOldWords,
-		Search: feature.Each(table.LetterCards, func(_ domain.Tx, k CardRow, r *feature.Row) error {
+	return []feature.TableHooks{{Table: table.Letters,
+		Search: feature.Each(LetterCardsTable, func(_ domain.Tx, k CardRow, r *feature.Row) error {
 			if k.Owner == r.ID {
 				r.Links, r.Key = []string{string(k.Handoff)}, k.Owner
 			}

@@ -23,9 +23,10 @@ import (
 
 // Rows of Settings.
 const (
-	pendingSearchRow = "erasure after repair " // followed by pendingSearch.ID
-	hashesRow        = "erased identity"       // under an owner of its own, so that destroying its key leaves no trace on the disk
+	hashesRow = "erased identity" // under an owner of its own, so that destroying its key leaves no trace on the disk
 )
+
+var pendingSearchRow = stored.Setting[pendingSearch]{ID: "erasure after repair "} // followed by pendingSearch.ID
 
 // A pendingSearch waits for the repair of the database.
 type pendingSearch struct {
@@ -37,7 +38,7 @@ type pendingSearch struct {
 }
 
 func (s pendingSearch) put(tx domain.Tx) error {
-	return tx.Put(table.Settings, domain.NodeOwner, pendingSearchRow+s.ID, s)
+	return pendingSearchRow.Of(s.ID).Put(tx, s)
 }
 
 // searchHooks pass over what the database is known to have lost. An erasure makes up for that after the repair.
@@ -121,7 +122,7 @@ func (p *Service) storeSearch(ctx context.Context, hooks feature.TableHookList, 
 	}
 	return p.store.Update(ctx, func(tx domain.Tx) error {
 		var first pendingSearch
-		isRepeated, err := tx.Get(table.Settings, domain.NodeOwner, pendingSearchRow+s.ID, &first)
+		isRepeated, err := pendingSearchRow.Of(s.ID).Get(tx, &first)
 		if err != nil {
 			return err
 		}
@@ -130,13 +131,15 @@ func (p *Service) storeSearch(ctx context.Context, hooks feature.TableHookList, 
 			return first.put(tx)
 		}
 		if s.HashesOwner != "" {
-			if err := tx.Put(table.Settings, s.HashesOwner, hashesRow, hashes); err != nil {
+			if err := hashesTable.Put(tx, s.HashesOwner, hashesRow, hashes); err != nil {
 				return err
 			}
 		}
 		return s.put(tx)
 	})
 }
+
+var hashesTable = stored.Table[feature.IdentityHashes]{Name: table.Settings}
 
 func union(a, b []string) []string {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
@@ -147,7 +150,7 @@ func (p *Service) newHashesOwner(tx domain.Tx) (owner string, err error) {
 	const draws = 1000
 	for range draws {
 		owner = "erased " + access.SortableID(p.clock())
-		if _, err = tx.Get(table.Settings, owner, hashesRow, new(struct{})); !errors.Is(err, rowcache.ErrDamaged) {
+		if _, err = stored.Has(tx, table.Settings, owner, hashesRow); !errors.Is(err, rowcache.ErrDamaged) {
 			break
 		}
 	}
@@ -174,7 +177,7 @@ func (p *Service) searchAfterRepair(ctx context.Context) error {
 	p.searching.Lock()
 	defer p.searching.Unlock()
 	all, err := stored.In(p.store.View, func(tx domain.Tx) ([]pendingSearch, error) {
-		return stored.WithPrefix[pendingSearch](tx, table.Settings, domain.NodeOwner, pendingSearchRow)
+		return pendingSearchRow.Family(tx)
 	})
 	for _, s := range all {
 		failed := p.finishSearch(ctx, s)
@@ -206,14 +209,14 @@ func (p *Service) finishSearch(ctx context.Context, s pendingSearch) error {
 	if err := p.cfg.Shred(ctx, s.Keys...); err != nil {
 		return fmt.Errorf("erase after the repair: %w", err)
 	}
-	return p.store.Update(ctx, func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, pendingSearchRow+s.ID) })
+	return p.store.Update(ctx, func(tx domain.Tx) error { return pendingSearchRow.Of(s.ID).Delete(tx) })
 }
 
 func (p *Service) searchAgain(ctx context.Context, s pendingSearch) (keys, traces []string, err error) {
 	var hashes feature.IdentityHashes
 	if s.HashesOwner != "" {
 		hashes, err = stored.In(p.store.View, func(tx domain.Tx) (feature.IdentityHashes, error) {
-			return stored.Row[feature.IdentityHashes](tx, table.Settings, s.HashesOwner, hashesRow)
+			return hashesTable.Row(tx, s.HashesOwner, hashesRow)
 		})
 	}
 	if err != nil {

@@ -16,10 +16,12 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/revocation"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 const (
@@ -228,9 +230,9 @@ func (b *damagedBalai) keptForRepair() (n int) {
 
 func (b *damagedBalai) isAskedToConfirm(by domain.Actor) bool {
 	b.t.Helper()
-	tasks, err := tasklist.Over(b.Cases).TaskItems(b.t.Context(), by, tasklist.TaskQuery{})
+	tasks, err := tasktest.IndexOver(b.Cases).TaskItems(b.t.Context(), by, tasklist.TaskQuery{})
 	b.ok(err)
-	return slices.ContainsFunc(tasks.Items, func(item tasklist.TaskItem) bool { return item.Kind == tasklist.ToConfirm })
+	return slices.ContainsFunc(tasks.Items, func(item todo.TaskItem) bool { return item.Kind == tasklist.ToConfirm })
 }
 
 func TestErasureDoesNotWaitForUnrelatedDamage(t *testing.T) {

@@ -2,7 +2,6 @@ package privacy
 
 import (
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -54,14 +53,14 @@ func checkCorrected(c domain.Case, r SubjectRequest) error {
 
 // putRequest stores r. For a correction request it then reads r again, which may have been forwarded.
 func (p *Service) putRequest(tx domain.Tx, c domain.Case, r *SubjectRequest) error {
-	err := tx.Put(table.Requests, string(c.ID), r.ID, *r)
+	err := RequestsTable.Put(tx, c.ID, r.ID, *r)
 	if err != nil || r.Kind != AskMend {
 		return err
 	}
 	if err := feature.Raise(p.facts, tx, feature.SubjectNotice{Kind: feature.CorrectionRequest, Cases: []domain.Case{c}}); err != nil {
 		return err
 	}
-	_, err = tx.Get(table.Requests, string(c.ID), r.ID, r)
+	_, err = RequestsTable.Get(tx, c.ID, r.ID, r)
 	r.hideOtherBalai(c)
 	return err
 }

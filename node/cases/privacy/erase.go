@@ -153,15 +153,15 @@ func (p *Service) casesWith(r *domain.GuardedTx, by domain.Actor, id domain.Case
 }
 
 func erasures(tx domain.Tx) (list []Erasure, err error) {
-	return stored.Rows[Erasure](tx, table.Erasures, domain.NodeOwner)
+	return ErasuresTable.Rows(tx, domain.NodeOwner)
 }
 
 func getErasure(tx domain.Tx, id string) (e Erasure, err error) {
-	return stored.Need[Erasure](tx, table.Erasures, domain.NodeOwner, id, domain.NotFound.Because("nobody asked for this erasure"))
+	return ErasuresTable.Need(tx, domain.NodeOwner, id, domain.NotFound.Because("nobody asked for this erasure"))
 }
 
 func putErasure(tx domain.Tx, e Erasure) error {
-	return tx.Put(table.Erasures, domain.NodeOwner, e.ID, e)
+	return ErasuresTable.Put(tx, domain.NodeOwner, e.ID, e)
 }
 
 // ConfirmErasure is the second of the two people. The cases are erased with

@@ -8,8 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -43,7 +41,7 @@ func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings,
 		return f, err
 	}
 	for _, id := range e.Cases {
-		c, err := stored.Row[domain.Case](tx, table.Cases, id, id)
+		c, err := domain.CasesTable.Row(tx, id, id)
 		if err != nil {
 			return f, err
 		}

@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/access"
 )
@@ -107,7 +106,7 @@ func mayBeCarriedOut(tx domain.Tx, c domain.Case, kind string, since time.Time) 
 	case AskMend:
 		return true, nil
 	case AskObject:
-		consents, err := stored.Rows[domain.Consent](tx, table.Consents, c.ID)
+		consents, err := domain.ConsentsTable.Rows(tx, c.ID)
 		withdrawn := slices.ContainsFunc(consents, func(x domain.Consent) bool { return !x.InError && !x.Withdrawn.Before(since) })
 		return withdrawn || c.State == domain.Closed && !c.Ended.Before(since), err
 	}
@@ -153,14 +152,14 @@ func checkCarriedOut(tx domain.Tx, c domain.Case, r SubjectRequest) error {
 
 // changeOpenRequests stores the open requests of a case that are of these kinds, after change.
 func changeOpenRequests(tx domain.Tx, id domain.CaseID, kinds []string, change func(*SubjectRequest)) error {
-	all, err := stored.Rows[SubjectRequest](tx, table.Requests, id)
+	all, err := RequestsTable.Rows(tx, id)
 	if err != nil {
 		return err
 	}
 	for _, r := range all {
 		if r.Done.IsZero() && slices.Contains(kinds, r.Kind) {
 			change(&r)
-			if err := tx.Put(table.Requests, string(id), r.ID, r); err != nil {
+			if err := RequestsTable.Put(tx, id, r.ID, r); err != nil {
 				return err
 			}
 		}
@@ -197,7 +196,7 @@ func touchRequestsToErase(tx *domain.GuardedTx, cases ...domain.CaseID) (due tim
 // ReopenUnfulfilled checks the requests that an earlier release recorded as carried out, and opens again those that were not.
 func (p *Service) ReopenUnfulfilled(ctx context.Context) error {
 	unchecked, err := stored.In(p.store.View, func(tx domain.Tx) ([]SubjectRequest, error) {
-		return stored.Where(tx, table.Requests, func(r SubjectRequest) bool { return !r.Done.IsZero() && !r.Refused && !r.CarriedOut })
+		return RequestsTable.Where(tx, func(r SubjectRequest) bool { return !r.Done.IsZero() && !r.Refused && !r.CarriedOut })
 	})
 	for _, r := range unchecked {
 		failed := p.store.Update(ctx, func(tx domain.Tx) error { return p.recheck(tx, r) })
@@ -231,5 +230,5 @@ func (p *Service) recheck(tx domain.Tx, r SubjectRequest) error {
 			return err
 		}
 	}
-	return tx.Put(table.Requests, string(c.ID), r.ID, r)
+	return RequestsTable.Put(tx, c.ID, r.ID, r)
 }

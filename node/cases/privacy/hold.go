@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -16,11 +15,11 @@ import (
 // It reads both rows by their ids, because a search passes over a row that damage has destroyed.
 func holdRows(tx domain.Tx, id domain.CaseID) ([]holdRow, error) {
 	var own holdRow
-	hasOwn, err := tx.Get(table.Holds, string(id), string(id), &own)
+	hasOwn, err := holdsTable.Get(tx, id, id, &own)
 	if err != nil {
 		return nil, fmt.Errorf("hold: %w", err)
 	}
-	others, err := stored.Row[otherHolds](tx, table.Holds, id, otherHoldsRow)
+	others, err := otherHoldsTable.Row(tx, id, otherHoldsRow)
 	if err != nil {
 		return nil, fmt.Errorf("hold: %w", err)
 	}

@@ -220,11 +220,15 @@ type holdRow struct {
 	Ended time.Time `json:"ended,omitzero"`
 }
 
+var holdsTable = stored.Table[holdRow]{Name: table.Holds}
+
 // otherHolds is the second row that a case may have in table.Holds. The first has the id of the case, and is this balai's
 // own hold while it stands.
 type otherHolds struct {
 	Holds []holdRow `json:"holds"` // sorted by From
 }
+
+var otherHoldsTable = stored.Table[otherHolds]{Name: table.Holds}
 
 const otherHoldsRow = "others"
 
@@ -237,9 +241,9 @@ func (r holdRow) stands() bool { return r.Ended.IsZero() }
 // put stores r in place of the earlier hold of its balai.
 func (r holdRow) put(tx domain.Tx) error {
 	if r.From == "" && r.stands() {
-		return tx.Put(table.Holds, string(r.Case), string(r.Case), r)
+		return holdsTable.Put(tx, r.Case, r.Case, r)
 	}
-	others, err := stored.Row[otherHolds](tx, table.Holds, r.Case, otherHoldsRow)
+	others, err := otherHoldsTable.Row(tx, r.Case, otherHoldsRow)
 	if err != nil {
 		return err
 	}
@@ -248,7 +252,7 @@ func (r holdRow) put(tx domain.Tx) error {
 		return domain.JoinFieldErrors(tooManyHolds(len(others.Holds) + 1)...)
 	}
 	slices.SortFunc(others.Holds, func(a, b holdRow) int { return cmp.Compare(a.From, b.From) })
-	return tx.Put(table.Holds, string(r.Case), otherHoldsRow, others)
+	return otherHoldsTable.Put(tx, r.Case, otherHoldsRow, others)
 }
 
 // end destroys the reason.

@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -51,11 +50,11 @@ func (p *Service) NoteIncident(ctx context.Context, by domain.Actor, in NewBreac
 }
 
 func putIncident(tx domain.Tx, i Breach) error {
-	return tx.Put(table.Incidents, domain.NodeOwner, i.ID, i)
+	return IncidentsTable.Put(tx, domain.NodeOwner, i.ID, i)
 }
 
 func getIncident(tx domain.Tx, id string) (i Breach, err error) {
-	return stored.Need[Breach](tx, table.Incidents, domain.NodeOwner, id, domain.NotFound.Because("there is no such incident"))
+	return IncidentsTable.Need(tx, domain.NodeOwner, id, domain.NotFound.Because("there is no such incident"))
 }
 
 // ChangeIncident says how far an incident is. A stale edit is a Conflict with
@@ -117,7 +116,7 @@ func patchFieldErrors(i Breach, now time.Time) []domain.FieldError {
 // Incidents returns all incidents, newest first. It needs the right to oversee the balai.
 func (p *Service) Incidents(ctx context.Context, by domain.Actor) (list []Breach, err error) {
 	err = p.guard.Read(ctx, by, domain.Oversee, "incidents", func(tx *domain.GuardedTx) error {
-		list, err = stored.Rows[Breach](tx, table.Incidents, domain.NodeOwner)
+		list, err = IncidentsTable.Rows(tx, domain.NodeOwner)
 		return err
 	})
 	slices.Reverse(list)
@@ -186,7 +185,7 @@ func copiesOf(tx domain.Tx, digest string) (map[domain.CaseID][]domain.DocumentI
 		return nil, nil
 	}
 	copies := map[domain.CaseID][]domain.DocumentID{}
-	err := stored.All(domain.UnguardedTx(tx), table.Documents, func(_, _ string, d domain.Document) error {
+	err := domain.DocumentsTable.All(domain.UnguardedTx(tx), func(_, _ string, d domain.Document) error {
 		if strings.HasPrefix(d.Digest, digest) {
 			copies[d.Case] = append(copies[d.Case], d.ID)
 		}

@@ -103,7 +103,7 @@ func (p *Service) AnswerRequest(
 		return r, err
 	}
 	err = p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.GuardedTx, c domain.Case) error {
-		found, err := tx.Get(table.Requests, string(id), request, &r)
+		found, err := RequestsTable.Get(tx, id, request, &r)
 		switch {
 		case err != nil:
 			return fmt.Errorf("request: %w", err)
@@ -129,7 +129,7 @@ func (p *Service) AnswerRequest(
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
 // others, newest first. It needs the right to oversee the balai.
 func (p *Service) Requests(ctx context.Context, by domain.Actor) (list []SubjectRequest, err error) {
-	list, err = access.Oversee(ctx, p.guard, by, "requests", table.Requests, func(tx domain.Tx, c domain.Case, r *SubjectRequest) (err error) {
+	list, err = access.Oversee(ctx, p.guard, by, "requests", RequestsTable, func(tx domain.Tx, c domain.Case, r *SubjectRequest) (err error) {
 		if access.ConfidentialityHides(by, c) {
 			r.Words, r.Answer, r.Earlier.Answer = "", "", ""
 		}
@@ -156,12 +156,12 @@ func (p *Service) Requests(ctx context.Context, by domain.Actor) (list []Subject
 // TakeRestriction sets the restriction that another balai has told of, by whichever message. It stops no care,
 // and one that is here already stays. Only a person here lifts it. The caller writes the audit line.
 func TakeRestriction(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, now time.Time) error {
-	if found, err := tx.Get(table.Limits, string(id), string(id), new(struct{})); err != nil || found {
+	if found, err := stored.Has(tx, table.Limits, id, id); err != nil || found {
 		return err
 	}
 	r := Restriction{Case: id, Since: now.UTC(), Why: string(from) + ": " + RestrictedThere}
 	r.From = from
-	return tx.Put(table.Limits, string(id), string(id), r)
+	return LimitsTable.Put(tx, id, id, r)
 }
 
 // RestrictedThere is the reason of a restriction that another balai has told of. It goes into the file, which is Indonesian.
@@ -180,14 +180,14 @@ func (p *Service) Restrict(ctx context.Context, by domain.Actor, id domain.CaseI
 			return err
 		}
 		var was Restriction
-		found, err := tx.Get(table.Limits, string(id), string(id), &was)
+		found, err := LimitsTable.Get(tx, id, id, &was)
 		if err != nil || found && was.From == "" {
 			if r = was; !access.ReadsReasons(by, c) || access.NotSuspended(tx) != nil {
 				r.Why = ""
 			}
 			return err
 		}
-		if err := tx.Put(table.Limits, string(id), string(id), r); err != nil {
+		if err := LimitsTable.Put(tx, id, id, r); err != nil {
 			return err
 		}
 		return feature.Raise(p.facts, tx, feature.SubjectNotice{Kind: feature.Restriction, Cases: []domain.Case{c}})
@@ -219,7 +219,7 @@ func (p *Service) Restriction(ctx context.Context, by domain.Actor, id domain.Ca
 		if err != nil {
 			return err
 		}
-		if found, err = tx.Get(table.Limits, string(id), string(id), &r); !access.ReadsReasons(by, c) {
+		if found, err = LimitsTable.Get(tx, id, id, &r); !access.ReadsReasons(by, c) {
 			r.Why, r.From = "", "" // that balai may be where the person is
 		}
 		return err

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/feature"
@@ -79,6 +81,8 @@ type SubjectRequest struct {
 	Origin    RequestOrigin `json:"origin,omitzero" doc:"Of a correction request that another balai has forwarded"`
 }
 
+var RequestsTable = stored.Table[SubjectRequest]{Name: table.Requests}
+
 // An EarlierAnswer is kept with a request that was opened again.
 type EarlierAnswer struct {
 	At     time.Time     `json:"at"`
@@ -110,6 +114,8 @@ type Restriction struct {
 	Why   string        `json:"why"`
 	disclosure.Source
 }
+
+var LimitsTable = stored.Table[Restriction]{Name: table.Limits}
 
 // NewRestriction is why a case is restricted.
 type NewRestriction struct {
@@ -219,6 +225,8 @@ type Erasure struct {
 	Owed *OwedData `json:"owed,omitempty" doc:"While it waits, for those who decide it: another balai still lacks something of these cases"`
 }
 
+var ErasuresTable = stored.Table[Erasure]{Name: table.Erasures}
+
 // SparedTraces are those that an erasure leaves alone.
 type SparedTraces struct {
 	Traces []string `json:"traces" doc:"Ids of the traces that are about somebody else"`
@@ -292,6 +300,8 @@ type Breach struct {
 	Closed     time.Time     `json:"closed,omitzero"`
 	Version    uint64        `json:"version"`
 }
+
+var IncidentsTable = stored.Table[Breach]{Name: table.Incidents}
 
 // Told reports whether everybody was told who must be.
 func (i Breach) Told() bool { return !i.ToldAgency.IsZero() && !i.ToldPeople.IsZero() }

@@ -60,7 +60,7 @@ func (p *Service) repeatRestriction(tx domain.Tx, n revocation.Effect) error {
 		return err
 	}
 	if n.Says == revocation.Ended {
-		err = tx.Put(table.Limits, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: access.RepeatedWhy})
+		err = LimitsTable.Put(tx, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: access.RepeatedWhy})
 	} else { // another balai told of it; as this balai's own it would stop care
 		err = TakeRestriction(tx, c.ID, domain.BalaiCode(n.Says), p.clock())
 	}
@@ -73,7 +73,7 @@ func (p *Service) repeatRestriction(tx domain.Tx, n revocation.Effect) error {
 }
 
 // erasedTracesRow is the row of Settings with the ids of the traces that went with an erasure.
-func erasedTracesRow(erasure string) string { return "erased traces " + erasure }
+var erasedTracesRow = stored.Setting[[]string]{ID: "erased traces "}
 
 var errCaseMoves = domain.Unavailable.Because("an erased case is still on its way here; it is erased once the ledger has been heard")
 
@@ -86,7 +86,7 @@ func (p *Service) repeatErasure(ctx context.Context, n revocation.Effect, cases 
 	}
 	e, moves, due := Erasure{ID: n.ID, Reason: access.RepeatedWhy, Asked: p.clock().UTC()}, false, false
 	err := p.store.Update(ctx, func(tx domain.Tx) error {
-		asked, err := tx.Get(table.Erasures, domain.NodeOwner, n.ID, &e)
+		asked, err := ErasuresTable.Get(tx, domain.NodeOwner, n.ID, &e)
 		if err != nil || !e.Done.IsZero() {
 			return err
 		}
@@ -160,12 +160,12 @@ func keepErasedTraces(tx domain.Tx, e Erasure) error {
 	if len(e.approved()) == 0 {
 		return nil
 	}
-	gone, err := stored.Row[[]string](tx, table.Settings, domain.NodeOwner, erasedTracesRow(e.ID))
+	gone, err := erasedTracesRow.Of(e.ID).Value(tx)
 	if err != nil {
 		return err
 	}
 	gone = append(gone, e.approved()...)
-	return tx.Put(table.Settings, domain.NodeOwner, erasedTracesRow(e.ID), gone[:min(len(gone), 1000)])
+	return erasedTracesRow.Of(e.ID).Put(tx, gone[:min(len(gone), 1000)])
 }
 
 // mayEraseAgain reports whether the review is open, or was when the erasure of these cases was heard.
@@ -183,11 +183,11 @@ func mayEraseAgain(tx domain.Tx, cases []domain.CaseID) (bool, error) {
 }
 
 func readErasure(tx domain.Tx, subject revocation.Effect) (string, bool, error) {
-	e, err := stored.Row[Erasure](tx, table.Erasures, domain.NodeOwner, subject.ID)
+	e, err := ErasuresTable.Row(tx, domain.NodeOwner, subject.ID)
 	if err != nil || e.Done.IsZero() {
 		return "", false, err
 	}
-	traces, err := stored.Row[[]string](tx, table.Settings, domain.NodeOwner, erasedTracesRow(subject.ID))
+	traces, err := erasedTracesRow.Of(subject.ID).Value(tx)
 	return erasureEffect(e, traces).Says, true, err
 }
 
@@ -199,11 +199,11 @@ func erasureEffect(e Erasure, traces []string) revocation.Effect {
 
 // readRestriction gives the balai that told of a restriction, if another did.
 func readRestriction(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
-	if known, err := tx.Get(table.Cases, e.Owner, e.Owner, new(struct{})); !known || err != nil {
+	if known, err := stored.Has(tx, table.Cases, e.Owner, e.Owner); !known || err != nil {
 		return "", false, err
 	}
 	var source disclosure.Source
-	restricted, err := tx.Get(table.Limits, e.Owner, e.ID, &source)
+	restricted, err := disclosure.LimitSourcesTable.Get(tx, e.Owner, e.ID, &source)
 	if restricted {
 		says = cmp.Or(string(source.From), revocation.Ended)
 	}

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
@@ -17,7 +16,7 @@ import (
 // arrivalsOf returns for each case a transfer that brought it.
 func arrivalsOf(tx domain.Tx) (map[domain.CaseID]referral.Stored, error) {
 	arrivals := map[domain.CaseID]referral.Stored{}
-	err := stored.All(tx, table.Handoffs, func(_, _ string, h referral.Stored) error {
+	err := referral.StoredHandoffsTable.All(tx, func(_, _ string, h referral.Stored) error {
 		isArrival := h.Box == referral.In && h.Kind == referral.Transfer && h.Case != ""
 		if earlier, found := arrivals[h.Case]; isArrival && (!found || h.Ticks.Committed.Before(earlier.Ticks.Committed)) {
 			arrivals[h.Case] = h

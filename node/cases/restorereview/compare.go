@@ -65,7 +65,7 @@ func Compare(balai domain.BalaiCode, former, restored domain.Tx) (Found, error) 
 	var unreadArrivals error
 	c.arrivals, unreadArrivals = arrivalsOf(former)
 	unread := c.addErasures()
-	err = stored.All(former, table.Cases, func(_, _ string, was domain.Case) error {
+	err = domain.CasesTable.All(former, func(_, _ string, was domain.Case) error {
 		id, failed := c.restoredID(was.ID)
 		unread = cmp.Or(unread, failed) // one damaged case must not hide the others
 		if _, isErased := erased[id]; !isErased {
@@ -79,7 +79,7 @@ func Compare(balai domain.BalaiCode, former, restored domain.Tx) (Found, error) 
 
 func erasedCases(tx domain.Tx) (map[domain.CaseID]time.Time, error) {
 	erased := map[domain.CaseID]time.Time{}
-	err := stored.All(tx, table.Erasures, func(_, _ string, e privacy.Erasure) error {
+	err := privacy.ErasuresTable.All(tx, func(_, _ string, e privacy.Erasure) error {
 		for _, id := range e.Cases {
 			if !e.Confirmed.IsZero() {
 				erased[id] = e.Confirmed
@@ -124,7 +124,7 @@ func (c *comparison) addActsOutsideCases() {
 }
 
 func (c *comparison) addCase(was domain.Case, id domain.CaseID) error {
-	now, err := stored.Row[domain.Case](c.restored, table.Cases, id, id)
+	now, err := domain.CasesTable.Row(c.restored, id, id)
 	isUntouched := now.ID != "" && now.Revision == was.Revision && len(c.writes[was.ID]) == 0
 	if err != nil || isUntouched {
 		return err
@@ -143,7 +143,7 @@ func (c *comparison) addCase(was domain.Case, id domain.CaseID) error {
 	wasUnchecked, err := restorestate.UncheckedOf(c.former, was.ID)
 	unread = cmp.Or(unread, err)
 	if now.ID == "" {
-		person, err := stored.Row[domain.Person](c.former, table.Persons, was.ID, was.Person)
+		person, err := domain.PersonsTable.Row(c.former, was.ID, was.Person)
 		work.Handoff = c.arrivals[was.ID].ID
 		work.Claims, unread = person.Claims, cmp.Or(unread, err)
 	} else if wasUnchecked.IsSet() || wasBetterProtected(work, now) {
@@ -193,8 +193,8 @@ func (c *comparison) savesOf(was, now domain.Case) (saves []save, unread error) 
 		if t.Holds != table.TheCase || slices.Contains(byProducts, t.Name) {
 			continue
 		}
-		err := stored.Each(c.former, t.Name, was.ID, "", func(id string, text json.RawMessage) error {
-			other, err := stored.Row[json.RawMessage](c.restored, t.Name, cmp.Or(now.ID, was.ID), id)
+		err := stored.JSON(t.Name).Each(c.former, was.ID, "", func(id string, text json.RawMessage) error {
+			other, err := stored.JSON(t.Name).Row(c.restored, cmp.Or(now.ID, was.ID), id)
 			if err != nil || c.isInBoth(was.ID, now.ID, text, other) {
 				return err
 			}

@@ -12,7 +12,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -124,7 +123,7 @@ func (c *comparison) doses(text json.RawMessage) (saves []save, _ error) {
 	if err := json.Unmarshal(text, &round); err != nil {
 		return nil, err
 	}
-	steps, err := stored.Rows[care.Record[care.Medicine]](c.former, table.Medicines, round.Case)
+	steps, err := care.MedicinesTable.Rows(c.former, round.Case)
 	if err != nil {
 		return nil, err
 	}

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -67,7 +66,7 @@ func (s *Service) DestroyFolder(ctx context.Context, by domain.Actor, name strin
 		}
 		r.Line.Act, r.Line.Why = "destroy former folder", name
 		all[i].Confirmed = s.base.Clock().UTC()
-		return r.Put(table.Settings, domain.NodeOwner, restorestate.FoldersRow, all)
+		return restorestate.FoldersRow.Put(r, all)
 	})
 	if err != nil {
 		return err
@@ -79,7 +78,7 @@ func (s *Service) DestroyFolder(ctx context.Context, by domain.Actor, name strin
 func (f Found) Store(tx domain.Tx, from restorestate.Folder, now time.Time, newID func() string) error {
 	for _, work := range f.Work {
 		work.ID, work.Folder, work.Listed = newID(), from.Name, now
-		if err := tx.Put(table.SetAside, domain.NodeOwner, work.ID, work); err != nil {
+		if err := restorestate.SetAsideTable.Put(tx, domain.NodeOwner, work.ID, work); err != nil {
 			return err
 		}
 	}

@@ -84,7 +84,7 @@ func uncheckedCases(r *domain.GuardedTx) (list []UncheckedCase, _ error) {
 }
 
 func (s *Service) addItems(r *domain.GuardedTx, by domain.Actor, out *MissingWork) error {
-	all, err := stored.Rows[restorestate.SetAsideWork](r, table.SetAside, domain.NodeOwner)
+	all, err := restorestate.SetAsideTable.Rows(r, domain.NodeOwner)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -54,7 +53,7 @@ func (s *Service) Finish(ctx context.Context, by domain.Actor, id string) error 
 		if err := r.May(act, &domain.Case{Lead: by.User}); err != nil {
 			return err
 		}
-		work, err := stored.Need[restorestate.SetAsideWork](r, table.SetAside, domain.NodeOwner, id, errNoItem)
+		work, err := restorestate.SetAsideTable.Need(r, domain.NodeOwner, id, errNoItem)
 		if err != nil {
 			return err
 		}
@@ -112,12 +111,13 @@ func (s *Service) tableHooks() []feature.TableHooks {
 		return nil
 	}
 	label := domain.Label{ID: "Yang tertinggal di server lama", EN: "Work left on the old server"}
-	return []feature.TableHooks{{Table: table.SetAside, Label: label, Search: feature.Each(table.SetAside, about), Files: savedDocuments}}
+	search := feature.Each(restorestate.SetAsideTable, about)
+	return []feature.TableHooks{{Table: table.SetAside, Label: label, Search: search, Files: savedDocuments}}
 }
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.watchArrivals}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.watchArrivals, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.

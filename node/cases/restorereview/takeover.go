@@ -27,7 +27,7 @@ type Cases interface {
 // taken twice, and the next start finishes what a crash has cut short. Whatever fails stays listed for staff.
 func (s *Service) TakeOverSavedWork(ctx context.Context) {
 	all, err := stored.In(s.base.Store.View, func(tx domain.Tx) ([]restorestate.SetAsideWork, error) {
-		return stored.Rows[restorestate.SetAsideWork](tx, table.SetAside, domain.NodeOwner)
+		return restorestate.SetAsideTable.Rows(tx, domain.NodeOwner)
 	})
 	if err != nil {
 		s.base.Log.Error("the work of a former data folder cannot be read", "err", err)
@@ -127,7 +127,7 @@ func (s *Service) takeOver(ctx context.Context, id domain.CaseID, work restorest
 // changeList runs change on a list that still has its kept rows, and stores it without them. An empty list is deleted.
 func (s *Service) changeList(ctx context.Context, id string, change func(domain.Tx, *restorestate.SetAsideWork) error) error {
 	return s.base.Store.Update(ctx, func(tx domain.Tx) error {
-		work, err := stored.Row[restorestate.SetAsideWork](tx, table.SetAside, domain.NodeOwner, id)
+		work, err := restorestate.SetAsideTable.Row(tx, domain.NodeOwner, id)
 		if err != nil {
 			return err
 		}
@@ -141,7 +141,7 @@ func (s *Service) changeList(ctx context.Context, id string, change func(domain.
 			return tx.Delete(table.SetAside, domain.NodeOwner, id)
 		}
 		work.Saved, work.SavedUnder = nil, ""
-		return tx.Put(table.SetAside, domain.NodeOwner, id, work)
+		return restorestate.SetAsideTable.Put(tx, domain.NodeOwner, id, work)
 	})
 }
 
@@ -162,7 +162,7 @@ func closeIfBetterProtected(tx domain.Tx, id domain.CaseID, work restorestate.Se
 
 // savedDocuments names the contents that wait for their case, so that housekeeping leaves them.
 func savedDocuments(tx domain.Tx, keep func(name string)) error {
-	return stored.All(tx, table.SetAside, func(_, _ string, work restorestate.SetAsideWork) error {
+	return restorestate.SetAsideTable.All(tx, func(_, _ string, work restorestate.SetAsideWork) error {
 		for _, saved := range work.Saved {
 			if work.Entries[saved.Entry].Kind != string(table.Documents) {
 				continue

@@ -96,7 +96,7 @@ func (h history) update(change func(domain.Tx) error) {
 
 func rowsOf[T any](h history, t table.Name, owner string) []T {
 	h.t.Helper()
-	rows, err := stored.In(h.Store.View, func(tx domain.Tx) ([]T, error) { return stored.Rows[T](tx, t, owner) })
+	rows, err := stored.In(h.Store.View, func(tx domain.Tx) ([]T, error) { return stored.As[T](t).Rows(tx, owner) })
 	if err != nil {
 		h.t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
 )
@@ -301,7 +301,7 @@ func (s *Sender) deliver(ctx context.Context, m message) error {
 	return err
 }
 
-func (s *Sender) rowID() string { return "alerts by " + s.Setting }
+var toldRow = stored.Setting[map[domain.UserID]record]{ID: "alerts by "}
 
 func (s *Sender) load() error {
 	if s.told != nil {
@@ -309,7 +309,7 @@ func (s *Sender) load() error {
 	}
 	return s.cfg.Store.View(func(tx domain.Tx) error {
 		told := map[domain.UserID]record{}
-		_, err := tx.Get(table.Settings, domain.NodeOwner, s.rowID(), &told)
+		_, err := toldRow.Of(s.Setting).Get(tx, &told)
 		if err == nil {
 			s.told, s.failed = told, map[domain.UserID]failure{}
 		}
@@ -324,7 +324,7 @@ func (s *Sender) save(ctx context.Context) error {
 		return nil
 	}
 	err := s.cfg.Store.Update(context.WithoutCancel(ctx), func(tx domain.Tx) error {
-		return tx.Put(table.Settings, domain.NodeOwner, s.rowID(), s.told)
+		return toldRow.Of(s.Setting).Put(tx, s.told)
 	})
 	s.unsaved = err != nil
 	return err

@@ -24,6 +24,7 @@ const (
 	Circulars = "circulars"
 	Releases  = "releases"
 	Months    = "months"
+	Answers   = "answers" // each notice holds its records itself
 )
 
 // fetchTimeout is four times what a connection of 32 kbit/s needs for 128 KiB.

@@ -34,6 +34,34 @@ var (
 	balaiCertificate   = ofBalai("certificate_left_seconds", "Time until a balai's first certificate expires that somebody must renew; +Inf if there is none.")
 )
 
+var balaiWaiting = ofBalai("handoffs_waiting", "Open handoffs between all balai in which the next step is that balai's.")
+
+var (
+	allOpen   = declare("serasi_federation_handoffs_open", "Open handoffs between all balai, by kind and stage.", "kind", "stage")
+	allOldest = declare("serasi_federation_handoff_oldest_seconds", "Age of the oldest open handoff between any two balai; 0 if none is open.")
+	allSteps  = declare("serasi_federation_handoff_steps_total", "Steps of all balai in the ledger, such as offer and receive.", "step")
+)
+
+// AllHandoffs counts the handoffs between all balai.
+type AllHandoffs struct {
+	Open   map[KindAndStage]int
+	Oldest time.Duration
+	Steps  map[string]int // by the name of the act
+}
+
+// KindAndStage tells open handoffs apart.
+type KindAndStage struct{ Kind, Stage string }
+
+func (h AllHandoffs) collect(gauge, count func(*prometheus.Desc, float64, ...string)) {
+	for part, n := range h.Open {
+		gauge(allOpen, float64(n), part.Kind, part.Stage)
+	}
+	gauge(allOldest, h.Oldest.Seconds())
+	for step, n := range h.Steps {
+		count(allSteps, float64(n), step)
+	}
+}
+
 var votersOff = declare("serasi_raft_voters_off", "Voters that are off as their balai have declared.")
 
 var incidentMember = declare("serasi_incident_member",
@@ -82,6 +110,7 @@ func collectClusterHealth(w ClusterHealth, gauge func(*prometheus.Desc, float64,
 		}
 		gauge(balaiEvent, float64(b.Event), code)
 		gauge(balaiLate, float64(b.Late), code)
+		gauge(balaiWaiting, float64(b.Waiting), code)
 		if b.Vitals != nil && !b.Silent {
 			collectVitals(b, w.At, func(d *prometheus.Desc, v float64, labels ...string) {
 				gauge(d, v, append([]string{code}, labels...)...)

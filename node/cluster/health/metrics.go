@@ -22,6 +22,8 @@ type Reading struct {
 	Handoffs map[HandoffPart]int // open ones of this balai
 	Bytes    []Traffic
 	Refused  map[string]uint64 // handshakes refused, by reason
+
+	AllHandoffs *AllHandoffs // nil before admission
 }
 
 // HandoffPart tells open handoffs apart.
@@ -277,6 +279,9 @@ func (r reader) Collect(out chan<- prometheus.Metric) {
 	}
 	for part, n := range now.Handoffs {
 		gauge(handoffs, float64(n), part.Box, part.Stage)
+	}
+	if now.AllHandoffs != nil {
+		now.AllHandoffs.collect(gauge, count)
 	}
 	for _, t := range now.Bytes {
 		count(bytes, float64(t.Bytes), t.Protocol, t.Direction)

@@ -2,6 +2,7 @@ package officer
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/csv"
 	"encoding/hex"
@@ -11,6 +12,7 @@ import (
 	"serasi/node/cluster/multisig"
 	"serasi/node/domain"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/question"
 )
 
 // These pick out what the first sentence needs. The officer is shown every line, and the node checks the exact form.
@@ -68,6 +70,9 @@ func (d *describer) circular(text string) error {
 		return d.withdrawal(text, name, checksum)
 	}
 	d.Word = name
+	if kind == "question" {
+		return d.question(text, title)
+	}
 	d.say("Terbitkan edaran “%s”. Setiap balai akan memakainya.", "Publish the circular “%s”. Every balai puts it into use.", title)
 	d.quote(text)
 	d.say("Isinya:", "Its content:")
@@ -92,6 +97,25 @@ func (d *describer) withdrawal(text, id, checksum string) error {
 	d.quote(text)
 	d.say("Yang ditarik:", "What is withdrawn:")
 	d.quote(target[0])
+	return nil
+}
+
+func (d *describer) question(text, title string) error {
+	q, err := question.Read(d.request.File)
+	if err != nil {
+		return err
+	}
+	d.say("Tanyakan kepada semua balai: “%s”. Tiap kepala balai memutuskan apakah balainya menjawab.",
+		"Ask all balai: “%s”. Each head decides whether their balai answers.", title)
+	d.quote(text)
+	d.say("Yang dihitung, dalam rentang lima orang:", "What is counted, in bands of five people:")
+	d.add("  " + cmp.Or(q.Filter, d.pick("semua PM", "everybody in care")))
+	repeats := map[question.Repeat]string{
+		question.Once:    d.pick("Ditanyakan satu kali.", "It is asked once."),
+		question.Weekly:  d.pick("Ditanyakan lagi setiap minggu.", "It is asked again each week."),
+		question.Monthly: d.pick("Ditanyakan lagi setiap bulan.", "It is asked again each month."),
+	}
+	d.add(repeats[q.Repeat])
 	return nil
 }
 

@@ -19,7 +19,7 @@ import (
 // of a new incarnation, but not of a data folder that was put back from a copy, or a reverted machine.
 const kindAgain Kind = "say again"
 
-const lifeRow = "courier life" // in Settings
+var lifeRow = stored.Setting[storedLife]{ID: "courier life"} // in Settings
 
 // A Life is one incarnation of this node on one disk.
 type Life struct {
@@ -40,7 +40,7 @@ func (p *Post) Restored(tx domain.Tx) (time.Time, error) { return p.courier.note
 
 func (c *Courier) noteLife(tx domain.Tx) (time.Time, error) {
 	var was storedLife
-	found, err := tx.Get(table.Settings, domain.NodeOwner, lifeRow, &was)
+	found, err := lifeRow.Get(tx, &was)
 	if err != nil || found && was.Life == c.cfg.Life {
 		return was.Since, err
 	}
@@ -48,7 +48,7 @@ func (c *Courier) noteLife(tx domain.Tx) (time.Time, error) {
 	if found || c.cfg.Returned {
 		now.Since = c.cfg.Clock().UTC().Round(0)
 	}
-	return now.Since, tx.Put(table.Settings, domain.NodeOwner, lifeRow, now)
+	return now.Since, lifeRow.Put(tx, now)
 }
 
 // NoteReverted tells the courier that this node has lost work that it had at a given time. The courier
@@ -68,7 +68,7 @@ func (c *Courier) NoteRevertedIn(tx domain.Tx, hadAt time.Time) error {
 	}
 	tx.After(func() { loop.Wake(c.look) })
 	life := storedLife{Life: c.cfg.Life, Since: c.cfg.Clock().UTC(), Revert: c.cfg.NewID()}
-	return tx.Put(table.Settings, domain.NodeOwner, lifeRow, life)
+	return lifeRow.Put(tx, life)
 }
 
 // A pairing is a row of CourierPeers: between whom all that is open was last said. It is written
@@ -80,6 +80,8 @@ type pairing struct {
 	Revert string `json:"revert,omitempty"` // as in storedLife
 }
 
+var courierPeersTable = stored.Table[pairing]{Name: table.CourierPeers}
+
 // lostUnseen reports whether this node may have lost work since was, in a way that the ledger does not show.
 func (p pairing) lostUnseen(was pairing) bool {
 	copied := was.Ours.Incarnation == p.Ours.Incarnation && was.Ours.Disk != p.Ours.Disk
@@ -87,11 +89,11 @@ func (p pairing) lostUnseen(was pairing) bool {
 	return copied || reverted
 }
 
-func askedRow(by domain.BalaiCode) string { return "courier asked by " + string(by) } // in Settings
+var askedRow = stored.Setting[string]{ID: "courier asked by "}
 
 func (c *Courier) receiveAgain(tx domain.Tx, from domain.BalaiCode, _ struct{}) error {
 	tx.After(func() { loop.Wake(c.look) })
-	return tx.Put(table.Settings, domain.NodeOwner, askedRow(from), c.cfg.NewID())
+	return askedRow.Of(from).Put(tx, c.cfg.NewID())
 }
 
 // A round is what remains to be done until a pairing holds.
@@ -142,18 +144,18 @@ func (c *Courier) planRounds(tx domain.Tx, members map[domain.BalaiCode]string) 
 	for code := range members {
 		known[code] = pairing{}
 	}
-	err := stored.Each(tx, table.CourierPeers, domain.NodeOwner, "", func(id string, p pairing) error {
+	err := courierPeersTable.Each(tx, domain.NodeOwner, "", func(id string, p pairing) error {
 		known[domain.BalaiCode(id)] = p
 		return nil
 	})
-	life, lifeErr := stored.Row[storedLife](tx, table.Settings, domain.NodeOwner, lifeRow)
+	life, lifeErr := lifeRow.Value(tx)
 	if err := errors.Join(err, lifeErr); err != nil {
 		return err
 	}
 	fresh, admitted := map[domain.BalaiCode]*round{}, c.cfg.Members()
 	for code, was := range known {
 		want := pairing{Ours: c.cfg.Life, Theirs: members[code], Revert: life.Revert}
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, askedRow(code), &want.Asked); err != nil {
+		if _, err := askedRow.Of(code).Get(tx, &want.Asked); err != nil {
 			return err
 		}
 		onlyInvited := want.Theirs != "" && !slices.Contains(admitted, code)
@@ -204,7 +206,7 @@ func (c *Courier) work(ctx context.Context, with domain.BalaiCode) (failed error
 				return err
 			}
 		}
-		return tx.Put(table.CourierPeers, domain.NodeOwner, string(with), r.to)
+		return courierPeersTable.Put(tx, domain.NodeOwner, with, r.to)
 	})
 }
 
@@ -228,6 +230,6 @@ func (c *Courier) mayAddress(tx domain.Tx, to domain.BalaiCode) (bool, error) {
 		return c.isMember(to), nil
 	}
 	var p pairing
-	_, err := tx.Get(table.CourierPeers, domain.NodeOwner, string(to), &p)
+	_, err := courierPeersTable.Get(tx, domain.NodeOwner, to, &p)
 	return p.Theirs != "", err
 }

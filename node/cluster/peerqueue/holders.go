@@ -2,8 +2,6 @@ package peerqueue
 
 import (
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/feature"
 )
@@ -20,13 +18,13 @@ func (p *Post) noteHolder(tx domain.Tx, r disclosure.DisclosurePermit, m Message
 		return nil
 	}
 	row := string(m.To) + "/" + thing.Way + "/" + thing.Ref
-	if noted, err := tx.Get(table.Holders, id, row, new(feature.Holding)); noted || err != nil {
+	if noted, err := feature.HoldersTable.Get(tx, id, row, new(feature.Holding)); noted || err != nil {
 		return err
 	}
-	return tx.Put(table.Holders, id, row, feature.Holding{Thing: thing, Holder: m.To, Since: p.courier.cfg.Clock().UTC()})
+	return feature.HoldersTable.Put(tx, id, row, feature.Holding{Thing: thing, Holder: m.To, Since: p.courier.cfg.Clock().UTC()})
 }
 
 // Holders returns the balai that got a message of a case, one for each thing.
 func Holders(tx domain.Tx, id domain.CaseID) ([]feature.Holding, error) {
-	return stored.Rows[feature.Holding](tx, table.Holders, id)
+	return feature.HoldersTable.Rows(tx, id)
 }

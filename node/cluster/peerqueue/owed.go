@@ -23,7 +23,7 @@ func (c *Courier) debts(tx domain.Tx) ([]debt, error) {
 	if err != nil {
 		return nil, err
 	}
-	queue, err := stored.Rows[queued](tx, table.CourierQueue, domain.NodeOwner)
+	queue, err := courierQueueTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (c *Courier) Unfinished() (names []string, _ error) {
 // creditors returns the balai that are still owed something of a case.
 func (c *Courier) creditors(tx domain.Tx, of domain.Case) (list []domain.BalaiCode, _ error) {
 	var w waiver
-	waived, err := tx.Get(table.Waivers, string(of.ID), string(of.ID), &w)
+	waived, err := waiversTable.Get(tx, of.ID, of.ID, &w)
 	if err != nil || waived && w.Handoff == of.Handoff {
 		return nil, err
 	}
@@ -93,14 +93,16 @@ type waiver struct {
 	Handoff domain.HandoffID `json:"handoff"` // the case's last
 }
 
+var waiversTable = stored.Table[waiver]{Name: table.Waivers}
+
 // Waive notes that no erasure of a case need wait, because the balai that is responsible for it has erased it.
 func Waive(tx domain.Tx, id domain.CaseID) error {
 	if id == "" {
 		return nil
 	}
-	c, err := stored.Row[domain.Case](tx, table.Cases, id, id)
+	c, err := domain.CasesTable.Row(tx, id, id)
 	if err != nil || c.ID == "" {
 		return err
 	}
-	return tx.Put(table.Waivers, string(id), string(id), waiver{c.Handoff})
+	return waiversTable.Put(tx, id, id, waiver{c.Handoff})
 }

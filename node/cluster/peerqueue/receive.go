@@ -51,7 +51,7 @@ func (c *Courier) Hear(ctx context.Context, from domain.BalaiCode, text []byte) 
 func (c *Courier) receive(ctx context.Context, from domain.BalaiCode, e envelope, handler Handler[json.RawMessage]) error {
 	receipt := string(from) + "/" + e.ID
 	hasReceipt := func(tx domain.Tx) (bool, error) {
-		return tx.Get(table.CourierReceipts, domain.NodeOwner, receipt, new(time.Time))
+		return courierReceiptsTable.Get(tx, domain.NodeOwner, receipt, new(time.Time))
 	}
 	payer, cost := from, peer.Cost{Rows: 1, Bytes: int64(len(e.Body))}
 	seen, err := stored.In(c.cfg.Store.View, func(tx domain.Tx) (bool, error) {
@@ -81,12 +81,16 @@ func (c *Courier) receive(ctx context.Context, from domain.BalaiCode, e envelope
 		if err := handler.Receive(tx, from, e.Body); err != nil {
 			return err
 		}
-		if err := tx.Put(table.CourierReceipts, domain.NodeOwner, receipt, now); err != nil {
+		if err := courierReceiptsTable.Put(tx, domain.NodeOwner, receipt, now); err != nil {
 			return err
 		}
-		return tx.Put(table.CourierCounts, domain.NodeOwner, string(payer), c.budget.Charge(payer, cost))
+		return courierCountsTable.Put(tx, domain.NodeOwner, payer, c.budget.Charge(payer, cost))
 	})
 }
+
+var courierCountsTable = stored.Table[peer.Usage]{Name: table.CourierCounts}
+
+var courierReceiptsTable = stored.Table[time.Time]{Name: table.CourierReceipts}
 
 // Budget returns the budget of all other members. A member's usage is stored with each of its messages.
 func (c *Courier) Budget() *peer.Budget { return c.budget }
@@ -94,7 +98,7 @@ func (c *Courier) Budget() *peer.Budget { return c.budget }
 func (c *Courier) loadBudget() {
 	saved := map[domain.BalaiCode]peer.Usage{}
 	err := c.cfg.Store.View(func(tx domain.Tx) error {
-		return stored.Each(tx, table.CourierCounts, domain.NodeOwner, "", func(member string, used peer.Usage) error {
+		return courierCountsTable.Each(tx, domain.NodeOwner, "", func(member string, used peer.Usage) error {
 			saved[domain.BalaiCode(member)] = used
 			return nil
 		})
@@ -118,7 +122,7 @@ func (c *Courier) Sweep(ctx context.Context) error {
 		if err != nil {
 			return nil, err
 		}
-		return stored.IDsWhere(tx, table.CourierReceipts, now.AddDate(0, 0, -table.CourierReceipts.Days()).After)
+		return courierReceiptsTable.IDsWhere(tx, now.AddDate(0, 0, -table.CourierReceipts.Days()).After)
 	})
 	if err != nil || len(old) == 0 {
 		return err

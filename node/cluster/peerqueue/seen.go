@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
-const seenRow = "courier time" // in Settings
+var seenRow = stored.Setting[time.Time]{ID: "courier time"} // in Settings
 
 // seenTime is a clock that moves only while this node runs, so that neither a wrong wall clock
 // nor days without power end a wait. It began at the wall time of its first use, so the times
@@ -23,7 +23,7 @@ func (c *Courier) seenNow(tx domain.Tx) (time.Time, error) {
 	defer c.seen.mu.Unlock()
 	if c.seen.origin.IsZero() {
 		at := c.cfg.Clock().UTC().Round(0)
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, seenRow, &at); err != nil {
+		if _, err := seenRow.Get(tx, &at); err != nil {
 			return at, err
 		}
 		c.seen.origin = at.Add(-c.cfg.Running())
@@ -37,5 +37,5 @@ func (c *Courier) keepTime(tx domain.Tx) (time.Time, error) {
 	if err != nil {
 		return now, err
 	}
-	return now, tx.Put(table.Settings, domain.NodeOwner, seenRow, now)
+	return now, seenRow.Put(tx, now)
 }

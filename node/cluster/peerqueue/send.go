@@ -35,6 +35,8 @@ type queued struct {
 	Stalled  bool      `json:"stalled,omitempty"` // the feature was told of that
 }
 
+var courierQueueTable = stored.Table[queued]{Name: table.CourierQueue}
+
 // thing is About. The features of earlier releases began Ref with it, or had it as Owner.
 func (q queued) thing() string {
 	first, _, _ := strings.Cut(q.Ref, " ")
@@ -82,11 +84,13 @@ func (c *Courier) send(tx domain.Tx, r disclosure.DisclosurePermit, m Message) e
 		return err
 	}
 	tx.After(func() { loop.Wake(c.wake) })
-	if err := tx.Put(table.CourierQueue, domain.NodeOwner, row, q); err != nil {
+	if err := courierQueueTable.Put(tx, domain.NodeOwner, row, q); err != nil {
 		return err
 	}
-	return tx.Put(table.CourierBodies, m.Owner, q.ID, json.RawMessage(body))
+	return courierBodiesTable.Put(tx, m.Owner, q.ID, json.RawMessage(body))
 }
+
+var courierBodiesTable = stored.Table[json.RawMessage]{Name: table.CourierBodies}
 
 func dropReplaced(tx domain.Tx, m Message) error {
 	list, err := queuedFor(tx, m.To)
@@ -111,7 +115,7 @@ func dropReplaced(tx domain.Tx, m Message) error {
 func nextRow(tx domain.Tx, m Message) (string, error) {
 	prefix := string(m.To) + "/"
 	var waiting, last uint64
-	err := tx.Each(table.CourierQueue, domain.NodeOwner, prefix, func(id string, _ func(any) error) (_ bool, err error) {
+	err := stored.EachID(tx, table.CourierQueue, domain.NodeOwner, prefix, func(id string) (_ bool, err error) {
 		serial, same := strings.CutPrefix(id, prefix)
 		if same {
 			waiting++
@@ -200,7 +204,7 @@ func (c *Courier) Deliver(ctx context.Context) error {
 // receivers returns the balai for which something waits.
 func (c *Courier) receivers() (list []domain.BalaiCode, err error) {
 	err = c.cfg.Store.View(func(tx domain.Tx) error {
-		return tx.Each(table.CourierQueue, domain.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+		return stored.EachID(tx, table.CourierQueue, domain.NodeOwner, "", func(id string) (bool, error) {
 			to, _, _ := strings.Cut(id, "/")
 			list = append(list, domain.BalaiCode(to))
 			return true, nil
@@ -213,7 +217,7 @@ func (c *Courier) receivers() (list []domain.BalaiCode, err error) {
 func (c *Courier) Waiting() (map[domain.BalaiCode]time.Duration, error) {
 	oldest := map[domain.BalaiCode]time.Duration{}
 	return oldest, c.cfg.Store.View(func(tx domain.Tx) error {
-		return tx.Each(table.CourierQueue, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		return courierQueueTable.Scan(tx, domain.NodeOwner, "", func(id string, decode func(*queued) error) (bool, error) {
 			to, _, _ := strings.Cut(id, "/")
 			if _, have := oldest[domain.BalaiCode(to)]; have { // the rows of a balai are in order
 				return true, nil
@@ -232,7 +236,7 @@ func (c *Courier) queueOf(to domain.BalaiCode) ([]queued, error) {
 }
 
 func queuedFor(tx domain.Tx, to domain.BalaiCode) ([]queued, error) {
-	return stored.WithPrefix[queued](tx, table.CourierQueue, domain.NodeOwner, string(to)+"/")
+	return courierQueueTable.WithPrefix(tx, domain.NodeOwner, string(to)+"/")
 }
 
 // maxUnanswered is how many messages of one kind may get no answer before the line counts as
@@ -245,39 +249,12 @@ const deferred Outcome = "deferred"
 // awaitsUpgrade is no end either: the message was not sent, because the other node is too old for it.
 const awaitsUpgrade Outcome = "awaits upgrade"
 
-// deliverTo tries what waits for one balai. A message that stays holds back only those about the
-// same thing.
-func (c *Courier) deliverTo(ctx context.Context, to domain.BalaiCode) error {
-	list, failed := c.queueOf(to)
-	held, unanswered := map[string]bool{}, map[Kind]int{}
-	for _, q := range list {
-		if held[q.thing()] || unanswered[q.Kind] >= maxUnanswered {
-			held[q.thing()] = true
-			continue
-		}
-		outcome, err := c.try(ctx, q)
-		switch outcome {
-		case "":
-			unanswered[q.Kind]++
-		case deferred:
-			err = c.noteDeferred(ctx, q)
-		case awaitsUpgrade:
-			err = c.keepForUpgrade(ctx, q, list)
-		default:
-			err = c.finish(ctx, q, outcome)
-		}
-		stays := outcome == "" || outcome == deferred || outcome == awaitsUpgrade
-		held[q.thing()], failed = stays || err != nil, errors.Join(failed, err)
-	}
-	return failed
-}
-
 // try sends a message once. Without an outcome it must be sent again.
 func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 	e, now := envelope{ID: cmp.Or(q.Wire, q.ID), Kind: q.Kind}, time.Time{}
 	err := c.cfg.Store.View(func(tx domain.Tx) (err error) {
 		if now, err = c.seenNow(tx); err == nil {
-			_, err = tx.Get(table.CourierBodies, q.Owner, q.ID, &e.Body)
+			_, err = courierBodiesTable.Get(tx, q.Owner, q.ID, &e.Body)
 		}
 		if err == nil && e.Body != nil && q.Ask.Case != "" {
 			_, err = disclosure.AuthorizeDisclosure(tx, q.Ask.Case, q.Ask.Of(q.To), c.cfg.Clock())
@@ -327,7 +304,7 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 // isQueued reports whether q still waits. Its row may belong to a later message by now.
 func isQueued(tx domain.Tx, q queued) (bool, error) {
 	var there queued
-	_, err := tx.Get(table.CourierQueue, domain.NodeOwner, q.Row, &there)
+	_, err := courierQueueTable.Get(tx, domain.NodeOwner, q.Row, &there)
 	return err == nil && there.ID == q.ID, err
 }
 
@@ -359,7 +336,7 @@ func (c *Courier) noteDeferred(ctx context.Context, q queued) error {
 				}
 			}
 		}
-		return tx.Put(table.CourierQueue, domain.NodeOwner, q.Row, q)
+		return courierQueueTable.Put(tx, domain.NodeOwner, q.Row, q)
 	})
 }
 
@@ -372,7 +349,7 @@ func (c *Courier) finish(ctx context.Context, q queued, outcome Outcome) error {
 		if err := tx.Delete(table.CourierQueue, domain.NodeOwner, q.Row); err != nil {
 			return err
 		}
-		found, err := tx.Get(table.CourierBodies, q.Owner, q.ID, new(json.RawMessage))
+		found, err := courierBodiesTable.Get(tx, q.Owner, q.ID, new(json.RawMessage))
 		if err != nil {
 			return err
 		}

@@ -7,7 +7,6 @@ import (
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // supportFor says whether the release at the other balai may get q. Every release may get a message without data of a case.
@@ -31,7 +30,7 @@ func (q queued) hasCaseData(tx domain.Tx) (bool, error) {
 	if !domain.IsID(q.Owner) {
 		return false, nil
 	}
-	return tx.Get(table.Cases, q.Owner, q.Owner, new(domain.Case))
+	return domain.CasesTable.Get(tx, q.Owner, q.Owner, new(domain.Case))
 }
 
 // keepForUpgrade tells the sender of q at once that it is stalled, so that staff can phone. It also keeps q, and all
@@ -65,7 +64,7 @@ func (c *Courier) keepForUpgrade(ctx context.Context, q queued, queue []queued) 
 				return err
 			}
 			waiting.At = now
-			if err := tx.Put(table.CourierQueue, domain.NodeOwner, waiting.Row, waiting); err != nil {
+			if err := courierQueueTable.Put(tx, domain.NodeOwner, waiting.Row, waiting); err != nil {
 				return err
 			}
 		}

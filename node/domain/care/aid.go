@@ -8,6 +8,8 @@ import (
 	"unicode"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // IsAid reports whether s hands over goods or money.
@@ -70,6 +72,8 @@ type AidChange struct {
 	Retraction string `json:"retraction,omitempty"`
 	Reason     string `json:"reason,omitempty"` // the code of that retraction
 }
+
+var AidChangesTable = stored.Table[AidChange]{Name: table.AidChanges}
 
 // WithoutText returns c without anything that somebody typed.
 func (c AidChange) WithoutText() AidChange {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // What became of a dose. They are stored and travel: add, never rename.
@@ -47,6 +49,8 @@ type Round struct {
 	Day   domain.Day `json:"day"`
 	Doses []Dose     `json:"doses"`
 }
+
+var RoundsTable = stored.Table[Record[Round]]{Name: table.Rounds}
 
 // maxDoses bounds a Round.
 const maxDoses = 500

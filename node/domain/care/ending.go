@@ -1,6 +1,10 @@
 package care
 
-import "serasi/node/domain"
+import (
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
 
 // How a case and a stay end when the person dies. The words are stored.
 const (
@@ -24,6 +28,8 @@ type Discharge struct {
 	NoAfter     string     `json:"noAfter,omitempty"`     // why there is none
 	Day         domain.Day `json:"day,omitempty" doc:"When the person left; without it: today"`
 }
+
+var DischargesTable = stored.Table[Record[Discharge]]{Name: table.Discharges}
 
 // NeedsAftercare reports whether somebody must look after a person whose case
 // ended for a reason.
@@ -168,6 +174,8 @@ type Visit struct {
 	Next      string     `json:"next,omitempty"` // what follows
 	Died      domain.Day `json:"died,omitempty" doc:"The person has died on this day"`
 }
+
+var VisitsTable = stored.Table[Record[Visit]]{Name: table.Visits}
 
 // Check returns what is wrong with v.
 func (v Visit) Check() []domain.FieldError {

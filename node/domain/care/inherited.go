@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // A record that came with a case stays the word of the balai that wrote it. The balai that has the
@@ -28,10 +28,10 @@ type End struct {
 }
 
 // Rewrites is the version of r without the ends of later balai: how often its author wrote it.
-func (r Record[T]) Rewrites() uint64 { return r.Version - min(r.Version, uint64(len(r.Ends))) }
+func Rewrites[T any](r Record[T]) uint64 { return r.Version - min(r.Version, uint64(len(r.Ends))) }
 
 // EnderOf returns the balai that entered the end of r, or the result of one of its goals.
-func (r Record[T]) EnderOf(goal ID) domain.BalaiCode {
+func EnderOf[T any](r Record[T], goal ID) domain.BalaiCode {
 	for _, e := range slices.Backward(r.Ends) {
 		if e.Goal == goal {
 			return e.Balai
@@ -42,14 +42,14 @@ func (r Record[T]) EnderOf(goal ID) domain.BalaiCode {
 
 // Ended returns r with data, if that only adds an end to what r says. A balai may also correct a
 // result that it gave a goal itself.
-func (r Record[T]) Ended(data T, end End) (_ Record[T], onlyEnds bool) {
+func Ended[T any](r Record[T], data T, end End) (_ Record[T], onlyEnds bool) {
 	was, lasts := any(r.Data).(Lasting[T])
 	if !lasts || !reflect.DeepEqual(was.EndedAs(data), data) {
 		return r, false
 	}
 	now, _ := any(data).(Lasting[T])
 	replaces := !reflect.DeepEqual(now.EndedAs(r.Data), data)
-	if replaces && (end.Goal == "" || r.EnderOf(end.Goal) != end.Balai) {
+	if replaces && (end.Goal == "" || EnderOf(r, end.Goal) != end.Balai) {
 		return r, false
 	}
 	r.Data, r.Ends, r.Version = data, append(slices.Clone(r.Ends), end), r.Version+1
@@ -58,7 +58,7 @@ func (r Record[T]) Ended(data T, end End) (_ Record[T], onlyEnds bool) {
 
 // Stored returns a record of this kind as it is here.
 func (k Kind) Stored(tx domain.Tx, id domain.CaseID, row ID) (_ Record[Checked], found bool, err error) {
-	return kindOf(k.Table).copies.stored(tx, k.Table, id, row)
+	return kindOf(k.Table).copies.stored(tx, id, row)
 }
 
 // WithEnds returns r with the ends that another copy of the same record has beyond its own.
@@ -68,15 +68,15 @@ func (k Kind) WithEnds(r, other Record[Checked]) (_ Record[Checked], gained bool
 
 // copies joins two copies of a record for code that does not know its type.
 type copies interface {
-	stored(domain.Tx, table.Name, domain.CaseID, ID) (Record[Checked], bool, error)
+	stored(domain.Tx, domain.CaseID, ID) (Record[Checked], bool, error)
 	withEnds(r, other Record[Checked]) (Record[Checked], bool)
 }
 
-type copiesOf[T Checked] struct{}
+type copiesOf[T Checked] struct{ table stored.Table[Record[T]] }
 
-func (copiesOf[T]) stored(tx domain.Tx, t table.Name, id domain.CaseID, row ID) (Record[Checked], bool, error) {
+func (c copiesOf[T]) stored(tx domain.Tx, id domain.CaseID, row ID) (Record[Checked], bool, error) {
 	var r Record[T]
-	found, err := tx.Get(t, string(id), string(row), &r)
+	found, err := c.table.Get(tx, id, row, &r)
 	return retyped[Checked]([]Record[T]{r})[0], found, err
 }
 
@@ -90,13 +90,13 @@ func (copiesOf[T]) withEnds(r, other Record[Checked]) (Record[Checked], bool) {
 	if reflect.DeepEqual(data, r.Data) {
 		return r, false
 	}
-	r.Data, r.Version, r.Ends = data, r.Rewrites()+uint64(len(other.Ends)), other.Ends
+	r.Data, r.Version, r.Ends = data, Rewrites(r)+uint64(len(other.Ends)), other.Ends
 	return r, true
 }
 
 // MayJudge reports whether the balai here may give a goal of a plan its result.
 func MayJudge(plan Record[Plan], g Goal, here domain.BalaiCode) bool {
-	return plan.Balai == here || g.Outcome == "" || plan.EnderOf(g.ID) == here
+	return plan.Balai == here || g.Outcome == "" || EnderOf(plan, g.ID) == here
 }
 
 func checkEnds(f *domain.Checker, field string, ends []End) {

@@ -39,6 +39,8 @@ type Worded interface {
 // no line in the history: whoever offers the case to an older node is told that it stays behind.
 type Private interface{ Private() bool }
 
+var DangersTable = stored.Table[Record[danger.Entry]]{Name: table.Dangers}
+
 // kind is a Kind with the code that knows the type of its records.
 type kind struct {
 	Kind
@@ -53,31 +55,33 @@ type kind struct {
 
 // kinds are in the order of an archive. A table that is declared to travel needs a line here, or the node does not start.
 var kinds = []kind{
-	inField("plans", Kind{Table: table.Plans, Title: "Rencana layanan"}, func(c *Care) *[]Record[Plan] { return &c.Plans }),
-	inField("services", Kind{Table: table.Services, Title: "Layanan"}, func(c *Care) *[]Record[Service] { return &c.Services }),
-	inField("provisions", Kind{Table: table.Provisions, Title: "Alat bantu dan vokasional"}, func(c *Care) *[]Record[Provision] { return &c.Provisions }),
-	inField("conferences", Kind{Table: table.Conferences, Title: "Pembahasan kasus"}, func(c *Care) *[]Record[Conference] { return &c.Conferences }),
-	inField("tasks", Kind{Table: table.Tasks, Title: "Tugas"}, func(c *Care) *[]Record[Task] { return &c.Tasks }),
-	inField("stays", Kind{Table: table.Stays, Title: "Asrama"}, func(c *Care) *[]Record[Stay] { return &c.Stays }),
-	inField("incidents", Kind{Table: table.CareIncidents, Title: "Kejadian khusus"}, func(c *Care) *[]Record[Incident] { return &c.Incidents }),
-	inField("civil", Kind{Table: table.CivilPapers, Title: "Adminduk"}, func(c *Care) *[]Record[CivilPaper] { return &c.Civil }),
-	inField("programmes", Kind{Table: table.Programmes, Title: "Program"}, func(c *Care) *[]Record[Programme] { return &c.Programmes }),
-	inField("discharges", Kind{Table: table.Discharges, Title: "Terminasi"}, func(c *Care) *[]Record[Discharge] { return &c.Discharges }),
-	inField("visits", Kind{Table: table.Visits, Title: "Pascalayanan"}, func(c *Care) *[]Record[Visit] { return &c.Visits }),
-	inField("members", Kind{Table: table.Members, Title: "Anggota keluarga atau komunitas", FollowsCustody: true},
+	inField(PlansTable, "plans", Kind{Title: "Rencana layanan"}, func(c *Care) *[]Record[Plan] { return &c.Plans }),
+	inField(ServicesTable, "services", Kind{Title: "Layanan"}, func(c *Care) *[]Record[Service] { return &c.Services }),
+	inField(ProvisionsTable, "provisions", Kind{Title: "Alat bantu dan vokasional"},
+		func(c *Care) *[]Record[Provision] { return &c.Provisions }),
+	inField(ConferencesTable, "conferences", Kind{Title: "Pembahasan kasus"}, func(c *Care) *[]Record[Conference] { return &c.Conferences }),
+	inField(TasksTable, "tasks", Kind{Title: "Tugas"}, func(c *Care) *[]Record[Task] { return &c.Tasks }),
+	inField(StaysTable, "stays", Kind{Title: "Asrama"}, func(c *Care) *[]Record[Stay] { return &c.Stays }),
+	inField(CareIncidentsTable, "incidents", Kind{Title: "Kejadian khusus"}, func(c *Care) *[]Record[Incident] { return &c.Incidents }),
+	inField(CivilPapersTable, "civil", Kind{Title: "Adminduk"}, func(c *Care) *[]Record[CivilPaper] { return &c.Civil }),
+	inField(ProgrammesTable, "programmes", Kind{Title: "Program"}, func(c *Care) *[]Record[Programme] { return &c.Programmes }),
+	inField(DischargesTable, "discharges", Kind{Title: "Terminasi"}, func(c *Care) *[]Record[Discharge] { return &c.Discharges }),
+	inField(VisitsTable, "visits", Kind{Title: "Pascalayanan"}, func(c *Care) *[]Record[Visit] { return &c.Visits }),
+	inField(MembersTable, "members", Kind{Title: "Anggota keluarga atau komunitas", FollowsCustody: true},
 		func(c *Care) *[]Record[HouseholdMember] { return &c.Members }),
-	inMore[Medicine](Kind{Table: table.Medicines, Title: "Daftar obat", Complete: true, Vital: true}),
-	inMore[Allergies](Kind{Table: table.Allergies, Title: "Alergi", Complete: true, Vital: true}),
-	inMore[ReportedFact](Kind{Table: table.ReportedFacts, Title: "Alergi dan obat menurut mitra", Complete: true, Vital: true}),
-	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat", Complete: true, Vital: true}),
-	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian", Complete: true, Vital: true}),
-	inMore[ProtectionEntry](Kind{Table: table.Protections, Title: "Peringatan dari kasus lain", Complete: true, Vital: true}),
-	inMore[RelatedPerson](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
-	inMore[TracingWish](Kind{Table: table.TracingWishes, Title: "Penelusuran antarbalai", Complete: true}),
+	inMore(MedicinesTable, Kind{Title: "Daftar obat", Complete: true, Vital: true}),
+	inMore(AllergiesTable, Kind{Title: "Alergi", Complete: true, Vital: true}),
+	inMore(ReportedFactsTable, Kind{Title: "Alergi dan obat menurut mitra", Complete: true, Vital: true}),
+	inMore(RoundsTable, Kind{Title: "Pemberian obat", Complete: true, Vital: true}),
+	inMore(DangersTable, Kind{Title: "Tanda bahaya dan kejadian", Complete: true, Vital: true}),
+	inMore(ProtectionsTable, Kind{Title: "Peringatan dari kasus lain", Complete: true, Vital: true}),
+	inMore(CircleTable, Kind{Title: "Orang di sekitarnya", FollowsCustody: true}),
+	inMore(TracingWishesTable, Kind{Title: "Penelusuran antarbalai", Complete: true}),
 }
 
 // inField is a kind that has a field of Care, where earlier releases look for it.
-func inField[T Checked](path string, k Kind, field func(*Care) *[]Record[T]) kind {
+func inField[T Checked](t stored.Table[Record[T]], path string, k Kind, field func(*Care) *[]Record[T]) kind {
+	k.Table = t.Name
 	return kind{
 		Kind: k,
 		data: reflect.TypeFor[T](),
@@ -85,18 +89,21 @@ func inField[T Checked](path string, k Kind, field func(*Care) *[]Record[T]) kin
 		get:  func(c *Care) ([]Record[Checked], error) { return retyped[Checked](*field(c)), nil },
 		set:  func(c *Care, list []Record[Checked]) error { *field(c) = retyped[T](list); return nil },
 		read: func(tx domain.Tx, id domain.CaseID, c *Care) (err error) {
-			*field(c), err = RecordsOf[T](tx, k.Table, id)
+			*field(c), err = RecordsOf(tx, t, id)
 			return err
 		},
-		copies: copiesOf[T]{},
+		copies: copiesOf[T]{t},
 	}
 }
 
 // AddTestKind is a line in kinds for a test of how any table travels. It must be called before records are read.
-func AddTestKind[T Worded](k Kind) { kinds = append(kinds, inMore[T](k)) }
+func AddTestKind[T Worded](k Kind) {
+	kinds = append(kinds, inMore(stored.Table[Record[T]]{Name: k.Table}, k))
+}
 
 // inMore is a kind that earlier releases do not know.
-func inMore[T Worded](k Kind) kind {
+func inMore[T Worded](t stored.Table[Record[T]], k Kind) kind {
+	k.Table = t.Name
 	return kind{
 		Kind: k,
 		data: reflect.TypeFor[T](),
@@ -110,7 +117,7 @@ func inMore[T Worded](k Kind) kind {
 		},
 		set: func(c *Care, list []Record[Checked]) error { return setMore(c, k.Table, list) },
 
-		copies: copiesOf[T]{},
+		copies: copiesOf[T]{t},
 	}
 }
 
@@ -152,8 +159,8 @@ func CheckKinds(tables []table.Table) (err error) {
 		case k.data == nil:
 		case !t.Records() || t.Files:
 			fault("has a line in care.kinds, so it must be declared to travel, and without files")
-		case k.data.String() != t.Row || k.Title == "":
-			fault("needs a title and the type " + t.Row + " in its line in care.kinds")
+		case k.Title == "":
+			fault("needs a title in its line in care.kinds")
 		case k.read == nil && k.FollowsCustody == k.Complete:
 			fault("needs either FollowsCustody or Complete in its line in care.kinds")
 		default:
@@ -165,9 +172,14 @@ func CheckKinds(tables []table.Table) (err error) {
 	return err
 }
 
+// JSONRecords is the handle of any table of records, for code that leaves their data as it is.
+func JSONRecords(t table.Name) stored.Table[Record[json.RawMessage]] {
+	return stored.As[Record[json.RawMessage]](t)
+}
+
 // RecordsOf reads the records of a case in one table, oldest first.
-func RecordsOf[T any](tx domain.Tx, t table.Name, id domain.CaseID) ([]Record[T], error) {
-	list, err := stored.Rows[Record[T]](tx, t, id)
+func RecordsOf[T any](tx domain.Tx, t stored.Table[Record[T]], id domain.CaseID) ([]Record[T], error) {
+	list, err := t.Rows(tx, id)
 	slices.SortStableFunc(list, func(a, b Record[T]) int {
 		return cmp.Or(a.Written.Compare(b.Written), cmp.Compare(a.ID, b.ID))
 	})
@@ -181,7 +193,7 @@ func Read(tx domain.Tx, id domain.CaseID, tables ...table.Name) (c Care, err err
 			err = errors.Join(err, k.read(tx, id, &c))
 			continue
 		}
-		list, failed := RecordsOf[json.RawMessage](tx, t, id)
+		list, failed := RecordsOf(tx, JSONRecords(t), id)
 		// The records that could be read are returned with the error.
 		setErr := setMore(&c, t, list)
 		err = errors.Join(err, failed, setErr)

@@ -24,19 +24,20 @@ func TestATravellingTableMustBeDescribed(t *testing.T) {
 	if err := care.CheckKinds(own); err != nil {
 		t.Error(err)
 	}
-	for _, name := range []table.Name{"loans", "fines", "shelves"} {
+	for _, name := range []table.Name{"loans", "shelves"} {
 		care.AddTestKind[loan](care.Kind{Table: name, Title: "Pinjaman", Complete: true})
 	}
+	care.AddTestKind[loan](care.Kind{Table: "fines", Complete: true})
 	care.AddTestKind[loan](care.Kind{Table: "keys", Title: "Kunci"})
 	err := care.CheckKinds([]table.Table{
 		{Name: "books", Holds: table.TheCase},
-		{Name: "loans", Holds: table.TheCase, Row: "care_test.loan"},
-		{Name: "keys", Holds: table.TheCase, Row: "care_test.loan"},
-		{Name: "fines", Holds: table.TheCase, Row: "lending.Fine"},
+		{Name: "loans", Holds: table.TheCase},
+		{Name: "keys", Holds: table.TheCase},
+		{Name: "fines", Holds: table.TheCase},
 		{Name: "shelves", Holds: table.TheCase, Stays: "it is ours"},
 	})
 	for _, want := range []string{
-		`"books" travels, and needs`, `"loans" names an account in care_test.loan.Reminders.For`, `"fines" needs a title and the type`, `"shelves" has a line`,
+		`"books" travels, and needs`, `"loans" names an account in care_test.loan.Reminders.For`, `"fines" needs a title`, `"shelves" has a line`,
 		`"keys" needs either FollowsCustody or Complete`,
 	} {
 		if err == nil || !strings.Contains(err.Error(), want) {

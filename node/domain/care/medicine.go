@@ -8,6 +8,8 @@ import (
 	"unicode"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // maxTimes is how often a day a medicine can be due.
@@ -75,6 +77,8 @@ type Medicine struct {
 	Seen      []ID      `json:"seen,omitempty" doc:"Opaque: the stops, allergies and orders of other balai that its author has seen"`
 	Alongside []ID      `json:"alongside,omitempty" doc:"Other lines of the substance that are meant to go on"`
 }
+
+var MedicinesTable = stored.Table[Record[Medicine]]{Name: table.Medicines}
 
 // MedicineFormat is the Format of the steps that this program writes.
 const MedicineFormat = 2
@@ -177,6 +181,8 @@ type Allergies struct {
 
 	Replaces []ID `json:"replaces,omitempty" doc:"The lists that its author saw, and the mentions that they struck out"`
 }
+
+var AllergiesTable = stored.Table[Record[Allergies]]{Name: table.Allergies}
 
 // Check returns what is wrong with a.
 func (a Allergies) Check() []domain.FieldError {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // PartMembers is the part of care with the members of a household or community.
@@ -37,6 +39,8 @@ type HouseholdMember struct {
 	Since   domain.Day `json:"since" doc:"Served with the household from this day"`
 	Until   domain.Day `json:"until,omitempty" doc:"The first day on which they no longer belong to it"`
 }
+
+var MembersTable = stored.Table[Record[HouseholdMember]]{Name: table.Members}
 
 // Check returns what is wrong with m.
 func (m HouseholdMember) Check() []domain.FieldError {

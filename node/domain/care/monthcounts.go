@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -19,13 +20,15 @@ func CountInMonth(tx domain.Tx, day domain.Day, n int, figures ...string) error 
 	for _, code := range figures {
 		counts[code] += n
 	}
-	return tx.Put(table.MonthCounts, domain.NodeOwner, month, counts)
+	return monthCountsTable.Put(tx, domain.NodeOwner, month, counts)
 }
+
+var monthCountsTable = stored.Table[map[string]int]{Name: table.MonthCounts}
 
 // MonthCounts returns what CountInMonth has counted in a month, such as 2026-11.
 func MonthCounts(tx domain.Tx, month string) (map[string]int, error) {
 	counts := map[string]int{}
-	if _, err := tx.Get(table.MonthCounts, domain.NodeOwner, month, &counts); err != nil {
+	if _, err := monthCountsTable.Get(tx, domain.NodeOwner, month, &counts); err != nil {
 		return nil, fmt.Errorf("read the counts of %s: %w", month, err)
 	}
 	return counts, nil

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // The short lists of the plan. They are stored and travel: add, never rename.
@@ -48,6 +50,8 @@ type Conference struct {
 	People    []Participant `json:"people"`
 	Decisions string        `json:"decisions"`
 }
+
+var ConferencesTable = stored.Table[Record[Conference]]{Name: table.Conferences}
 
 // Check returns what is wrong with c.
 func (c Conference) Check() []domain.FieldError {
@@ -131,6 +135,8 @@ type Plan struct {
 	Approved   time.Time     `json:"approved,omitzero"`
 	ApprovedBy domain.UserID `json:"approvedBy,omitempty" account:"author"`
 }
+
+var PlansTable = stored.Table[Record[Plan]]{Name: table.Plans}
 
 // Check returns what is wrong with p. A draft may have no goals yet.
 func (p Plan) Check() []domain.FieldError {

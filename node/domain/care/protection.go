@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // A ProtectionEntry is about a warning or a ban on contact from another case of the person, or about a warning of a
@@ -16,6 +18,8 @@ type ProtectionEntry struct {
 	Ends []string `json:"ends,omitempty"` // the keys of warnings or bans that hold no longer
 	Why  string   `json:"why,omitempty"`
 }
+
+var ProtectionsTable = stored.Table[Record[ProtectionEntry]]{Name: table.Protections}
 
 // Check returns what is wrong with e.
 func (e ProtectionEntry) Check() []domain.FieldError {

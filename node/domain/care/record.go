@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -192,3 +193,6 @@ func (c Care) Check() []domain.FieldError {
 	}
 	return f
 }
+
+// EnrolmentsTable gives the case of each place in a course.
+var EnrolmentsTable = stored.Table[domain.CaseID]{Name: table.Enrolments}

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // The ways by which somebody came to stand around a person. They are stored. Whoever was added by hand has none.
@@ -55,6 +57,8 @@ type RelatedPerson struct {
 
 	Bans []Ban `json:"bans,omitempty" hidden:"true"` // that the author of this version knew of, also lifted ones
 }
+
+var CircleTable = stored.Table[Record[RelatedPerson]]{Name: table.Circle}
 
 // A Ban names the version of a contact that barred them.
 type Ban struct {

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 const (
@@ -169,6 +171,8 @@ type ReportedFact struct {
 
 	Compared []ID `json:"compared,omitempty" doc:"The facts that the author has compared with the chart"`
 }
+
+var ReportedFactsTable = stored.Table[Record[ReportedFact]]{Name: table.ReportedFacts}
 
 // Check returns what is wrong with r.
 func (r ReportedFact) Check() []domain.FieldError {

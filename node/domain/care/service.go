@@ -1,6 +1,10 @@
 package care
 
-import "serasi/node/domain"
+import (
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
+)
 
 // The short lists of services. They are stored and travel: add, never rename.
 var (
@@ -55,6 +59,8 @@ type Service struct {
 	Why    string `json:"why,omitempty" doc:"Why aid is changed; needed once its report is signed. It is kept with the change, not here"`
 }
 
+var ServicesTable = stored.Table[Record[Service]]{Name: table.Services}
+
 // Check returns what is wrong with s.
 func (s Service) Check() []domain.FieldError {
 	var f domain.Checker
@@ -100,6 +106,8 @@ type Provision struct {
 	Passed domain.Day `json:"passed,omitempty" readOnly:"true" doc:"When a training was completed, if the person has found work since"`
 }
 
+var ProvisionsTable = stored.Table[Record[Provision]]{Name: table.Provisions}
+
 // Check returns what is wrong with p.
 func (p Provision) Check() []domain.FieldError {
 	var f domain.Checker
@@ -127,6 +135,8 @@ type Incident struct {
 	Told    string     `json:"told,omitempty"` // family, police, hospital, head
 }
 
+var CareIncidentsTable = stored.Table[Record[Incident]]{Name: table.CareIncidents}
+
 // Check returns what is wrong with i.
 func (i Incident) Check() []domain.FieldError {
 	var f domain.Checker
@@ -148,6 +158,8 @@ type CivilPaper struct {
 	Office string     `json:"office,omitempty"` // civil registry of which regency
 	Remark string     `json:"remark,omitempty"`
 }
+
+var CivilPapersTable = stored.Table[Record[CivilPaper]]{Name: table.CivilPapers}
 
 // Check returns what is wrong with p.
 func (p CivilPaper) Check() []domain.FieldError {
@@ -171,6 +183,8 @@ type Programme struct {
 	Number string     `json:"number,omitempty"`
 	Decile int        `json:"decile,omitempty"` // of DTSEN, 1 to 10; 0: not known
 }
+
+var ProgrammesTable = stored.Table[Record[Programme]]{Name: table.Programmes}
 
 // Check returns what is wrong with p.
 func (p Programme) Check() []domain.FieldError {

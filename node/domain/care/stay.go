@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // The short lists of a stay. They are stored and travel: add, never rename.
@@ -37,6 +39,8 @@ type Dormitory struct {
 	Beds    []Bed  `json:"beds"`
 	Version uint64 `json:"version"`
 }
+
+var HousesTable = stored.Table[Dormitory]{Name: table.Houses}
 
 // Check returns what is wrong with d, except for what the node sets.
 func (d Dormitory) Check() []domain.FieldError {
@@ -120,6 +124,8 @@ type Stay struct {
 
 	FamilyBeds []ID `json:"familyBeds,omitempty" doc:"Further beds, for the members of a family that is one case"`
 }
+
+var StaysTable = stored.Table[Record[Stay]]{Name: table.Stays}
 
 // Check returns what is wrong with s.
 func (s Stay) Check() []domain.FieldError {

@@ -9,6 +9,8 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // The kinds of what must be done by a day. The node derives all but the first from the file of the
@@ -55,6 +57,8 @@ type Task struct {
 	DoneBy domain.UserID `json:"doneBy,omitempty" account:"author"`
 	Result string        `json:"result,omitempty"`
 }
+
+var TasksTable = stored.Table[Record[Task]]{Name: table.Tasks}
 
 // Check returns what is wrong with t.
 func (t Task) Check() []domain.FieldError {

@@ -5,15 +5,13 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
 
 // RetractedSince returns what was marked as entered in error in a case after a time. A draft of an earlier
 // release does not record what it copied, so it may quote any of these entries.
 func RetractedSince(tx domain.Tx, id domain.CaseID, since time.Time) ([]revocation.Retraction, error) {
-	all, err := stored.Rows[revocation.Retraction](tx, table.Retractions, id)
+	all, err := revocation.RetractionsTable.Rows(tx, id)
 	return slices.DeleteFunc(all, func(r revocation.Retraction) bool {
 		return !r.InForce() || r.Reason == revocation.Duplicate || r.At.Before(since)
 	}), err

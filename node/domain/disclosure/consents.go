@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // Consents returns the consents of a case as they count, given who gave them, the person's age, and what
@@ -22,7 +20,7 @@ func Consents(tx domain.Tx, c domain.Case) ([]domain.Consent, error) {
 // ConsentsToSend is Consents without what follows from the age. The next balai does not get the person's
 // other cases, so their withdrawals go with these.
 func ConsentsToSend(tx domain.Tx, c domain.Case) ([]domain.Consent, error) {
-	list, err := stored.Rows[domain.Consent](tx, table.Consents, c.ID)
+	list, err := domain.ConsentsTable.Rows(tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -30,7 +28,7 @@ func ConsentsToSend(tx domain.Tx, c domain.Case) ([]domain.Consent, error) {
 }
 
 func consentsByAge(tx domain.Tx, c domain.Case) ([]domain.Consent, error) {
-	list, err := stored.Rows[domain.Consent](tx, table.Consents, c.ID)
+	list, err := domain.ConsentsTable.Rows(tx, c.ID)
 	if err != nil || len(list) == 0 {
 		return list, err
 	}

@@ -27,7 +27,7 @@ var ownAnswers = []struct {
 			"cases/caseload/sharedpersons.go", // a migration
 			// Forms, and what partners and visitors say before there is a case.
 			"domain/forms/form.go", "office/frontdesk/arrive.go", "referrals/partnerintake/partnerservice.go",
-			"referrals/partnerintake/staffservice.go", "office/tasklist/ofdistrict.go",
+			"referrals/partnerintake/staffservice.go", "referrals/partnerintake/tasks.go",
 			"referrals/partnerintake/retention.go", "api/fhir/confidentiality.go", "office/inbox/sources.go", "web/referrals/partnerui/inbound.go",
 			"web/referrals/partnerui/inbound.templ",
 		},
@@ -44,8 +44,8 @@ var ownAnswers = []struct {
 		},
 	},
 	{
-		regexp.MustCompile(`(Get|Each|All)\(table\.Limits|\(tx, table\.Limits`),
-		"tx.Get(table.Limits, id, id, &r)", "disclosure.Of or disclosure.AuthorizeDisclosure",
+		regexp.MustCompile(`Limit(Source)?sTable\.|\(tx, table\.Limits`),
+		"privacy.LimitsTable.Get(tx, id, id, &r)", "disclosure.Of or disclosure.AuthorizeDisclosure",
 		// They set, lift, repeat and move restrictions.
 		[]string{
 			"cases/privacy/privacy.go", "cases/privacy/revocations.go", "cases/caseload/succession.go",
@@ -56,7 +56,7 @@ var ownAnswers = []struct {
 
 // isOffTopic spares the patterns most lines.
 func isOffTopic(line []byte) bool {
-	words := []string{"Confidentiality", "Cleared", "Assessed", "Undecided", "Limits"}
+	words := []string{"Confidentiality", "Cleared", "Assessed", "Undecided", "Limit"}
 	return !slices.ContainsFunc(words, func(word string) bool { return bytes.Contains(line, []byte(word)) })
 }
 

@@ -12,7 +12,7 @@ import (
 // ofOneCase reads the standing of c alone, as it will be once its pending revocations are carried out.
 func ofOneCase(tx domain.Tx, c domain.Case) (Standing, error) {
 	var limit Source
-	restricted, err1 := tx.Get(table.Limits, string(c.ID), string(c.ID), &limit)
+	restricted, err1 := LimitSourcesTable.Get(tx, c.ID, c.ID, &limit)
 	consents, err2 := consentsByAge(tx, c)
 	assessed, err3 := forms.AssessedGroups(tx, c.ID)
 	pending, err4 := revocation.PendingFor(tx, c.ID)

@@ -18,6 +18,8 @@ import (
 	"slices"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/revocation"
 )
@@ -60,6 +62,8 @@ func (s Standing) RestrictedByUs() bool { return s.restrictedByUs }
 type Source struct {
 	From domain.BalaiCode `json:"from,omitempty" doc:"The person asked at this other balai. Until somebody here restricts the case too, what is for their care still leaves"`
 }
+
+var LimitSourcesTable = stored.ReadOnly[Source]{Name: table.Limits}
 
 // Of returns how the person of a case stands. The error is NotFound if there is no such case.
 func Of(tx domain.Tx, id domain.CaseID) (Standing, error) {

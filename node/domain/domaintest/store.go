@@ -12,7 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/google/btree"
+	"github.com/tidwall/btree"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
@@ -37,6 +37,15 @@ func (r row) less(other row) bool {
 	return cmp.Or(strings.Compare(r.Owner, other.Owner), strings.Compare(r.ID, other.ID)) < 0
 }
 
+// A tree is a btree.BTreeG. As the type of a field, that would be compiled again in every test that has a Store.
+type tree interface {
+	Get(row) (row, bool)
+	Set(row) (row, bool)
+	Delete(row) (row, bool)
+	Ascend(from row, yield func(row) bool)
+	Scan(yield func(row) bool)
+}
+
 // Store is a domain.Store in memory, its rows as JSON. The zero value is empty.
 type Store struct {
 	Fail func() error // asked at each commit; nil: never fails. Not changed while in use
@@ -45,24 +54,31 @@ type Store struct {
 	Wrote func(t table.Name, owner, id string)
 
 	writing sync.Mutex // held by the one Update that runs
-	mu      sync.Mutex // guards rows
-	rows    *btree.BTreeG[row]
+	mu      sync.Mutex // guards those below
+	rows    tree
+
+	keepsHistory bool
+	writes       []Key // all since KeepHistory, in order
 }
 
 // snapshot returns the rows as they are now, and copies only those that either side changes later.
-func (s *Store) snapshot() *btree.BTreeG[row] {
+func (s *Store) snapshot() tree {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	return s.cloneRows()
+}
+
+func (s *Store) cloneRows() tree {
 	if s.rows == nil {
-		s.rows = btree.NewG(16, row.less)
+		s.rows = btree.NewBTreeG(row.less)
 	}
-	return s.rows.Clone()
+	return s.rows.(*btree.BTreeG[row]).Copy()
 }
 
 // Rows returns a copy of all rows.
 func (s *Store) Rows() map[Key][]byte {
 	all := map[Key][]byte{}
-	s.snapshot().Ascend(func(r row) bool {
+	s.snapshot().Scan(func(r row) bool {
 		all[r.Key] = r.value
 		return true
 	})
@@ -97,6 +113,7 @@ func (s *Store) Drop(which func(Key) bool) {
 	for k := range all {
 		if which(k) {
 			s.rows.Delete(row{Key: k})
+			s.noteWrites(k)
 		}
 	}
 }
@@ -119,6 +136,7 @@ func (s *Store) Update(ctx context.Context, f func(domain.Tx) error) error {
 	}
 	s.mu.Lock()
 	s.rows = x.rows
+	s.noteWrites(x.writes...)
 	s.mu.Unlock()
 	for _, after := range x.after {
 		after()
@@ -128,14 +146,23 @@ func (s *Store) Update(ctx context.Context, f func(domain.Tx) error) error {
 
 // View runs f on the rows as they are now. What f writes is refused.
 func (s *Store) View(f func(domain.Tx) error) error {
-	return f(&tx{rows: s.snapshot(), view: true})
+	s.mu.Lock()
+	x := &tx{rows: s.cloneRows(), view: true, writes: s.writes}
+	keepsHistory := s.keepsHistory
+	s.mu.Unlock()
+	if keepsHistory {
+		return f(viewWithHistory{x})
+	}
+	return f(x)
 }
 
 type tx struct {
-	rows  *btree.BTreeG[row]
+	rows  tree
 	after []func()
 	wrote func(table.Name, string, string)
 	view  bool
+
+	writes []Key // of an update: its own; of a view: all before it
 }
 
 func (x *tx) Get(t table.Name, owner, id string, into any) (bool, error) {
@@ -156,7 +183,7 @@ func (x *tx) Put(t table.Name, owner, id string, v any) error {
 		return err
 	}
 	b, err := json.Marshal(v)
-	x.rows.ReplaceOrInsert(row{Key{t, owner, id}, b})
+	x.rows.Set(row{Key{t, owner, id}, b})
 	x.tell(t, owner, id)
 	return err
 }
@@ -171,6 +198,7 @@ func (x *tx) Delete(t table.Name, owner, id string) error {
 }
 
 func (x *tx) tell(t table.Name, owner, id string) {
+	x.writes = append(x.writes, Key{t, owner, id})
 	if x.wrote != nil {
 		x.After(func() { x.wrote(t, owner, id) })
 	}
@@ -191,7 +219,7 @@ func (x *tx) keysOf(t table.Name, owner, from string) []Key {
 }
 
 func (x *tx) keysFrom(first Key, while func(Key) bool) (keys []Key) {
-	x.rows.AscendGreaterOrEqual(row{Key: first}, func(r row) bool {
+	x.rows.Ascend(row{Key: first}, func(r row) bool {
 		if !while(r.Key) {
 			return false
 		}

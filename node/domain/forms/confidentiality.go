@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // childConfidentiality are the secrecy groups of children in need of special protection, by the
@@ -30,7 +29,7 @@ const (
 // the child, because it runs for every case when a node starts.
 func AssessedGroups(tx domain.Tx, id domain.CaseID) ([]domain.ConfidentialityGroup, error) {
 	var answers []SavedSection
-	err := tx.Each(table.FormAnswers, string(id), "", func(row string, decode func(any) error) (bool, error) {
+	err := FormAnswersTable.Scan(tx, id, "", func(row string, decode func(*SavedSection) error) (bool, error) {
 		if !strings.Contains(row, "."+childSection+".") {
 			return true, nil
 		}

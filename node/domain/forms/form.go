@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // A Form is one version of one instrument (F1, F2, F3): sections and fields with
@@ -30,6 +32,10 @@ type Form struct {
 	Scores   []Score             `json:"scores,omitempty"`
 	Goals    []ProposedGoal      `json:"goals,omitempty"` // what its answers propose for the plan
 }
+
+var FormsTable = stored.Table[Form]{Name: table.Forms}
+
+var FormsThereTable = stored.Table[Form]{Name: table.FormsThere}
 
 // A Ref names one version of one form for ever: "F3/1", or "F3/2@MGL" for
 // the second version of Magelang's own.

@@ -15,7 +15,7 @@ import (
 )
 
 // historyRow and the code of a form name its History in table.Settings. The name is stored.
-const historyRow = "form history "
+var historyRow = stored.Setting[History]{ID: "form history "}
 
 // A History holds the questions that any version of one form has asked at this balai.
 // A place is "section.key". A question's id is the first place that it had.
@@ -57,7 +57,7 @@ func HistoryOf(tx domain.Tx, code string) (History, error) {
 	if len(refs) == 0 {
 		return builtInHistories()[code], nil
 	}
-	h, err := stored.Row[History](tx, table.Settings, domain.NodeOwner, historyRow+code)
+	h, err := historyRow.Of(code).Value(tx)
 	if err != nil {
 		return History{}, err
 	}
@@ -66,7 +66,7 @@ func HistoryOf(tx domain.Tx, code string) (History, error) {
 		if slices.Contains(h.Versions, Ref(ref)) {
 			continue
 		}
-		f, err := stored.Row[Form](tx, table.Forms, domain.NodeOwner, ref)
+		f, err := FormsTable.Row(tx, domain.NodeOwner, ref)
 		if err != nil {
 			return History{}, err
 		}
@@ -88,10 +88,10 @@ func PutVersion(tx domain.Tx, f Form, byHead bool) error {
 	if byHead {
 		h.loosen(f)
 	}
-	if err := tx.Put(table.Forms, domain.NodeOwner, string(f.Ref()), f); err != nil {
+	if err := FormsTable.Put(tx, domain.NodeOwner, f.Ref(), f); err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, historyRow+f.Code, h)
+	return historyRow.Of(f.Code).Put(tx, h)
 }
 
 // with leaves h unchanged, because the built-in histories are shared.

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // InstanceID names one form as it was filled in for one case.
@@ -26,6 +28,8 @@ type FormInstance struct {
 	Signatures []Signature      `json:"signatures,omitempty"`
 	Handoff    domain.HandoffID `json:"handoff,omitempty"` // the transfer under way when it was begun, if any: then it is an addendum
 }
+
+var FormSheetsTable = stored.Table[FormInstance]{Name: table.FormSheets}
 
 // A Signature names somebody who vouches for a sheet: the social worker who ends it, and members
 // of the team of other professions.
@@ -81,6 +85,8 @@ type SavedSection struct {
 	By              domain.UserID               `json:"by,omitempty"`
 	Balai           domain.BalaiCode            `json:"balai"`
 }
+
+var FormAnswersTable = stored.Table[SavedSection]{Name: table.FormAnswers}
 
 // RowID is the id of s's row: versions of one section follow one another.
 func (s SavedSection) RowID() string {

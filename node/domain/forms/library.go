@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 //go:embed builtin/*.json
@@ -121,10 +121,10 @@ func OfCase(tx domain.Tx, id domain.CaseID, ref Ref) (Form, error) {
 	}
 	var f Form
 	for _, at := range []struct {
-		table table.Name
+		table stored.Table[Form]
 		owner domain.CaseID
-	}{{table.Forms, domain.NodeOwner}, {table.FormsThere, id}} {
-		found, err := tx.Get(at.table, string(at.owner), string(ref), &f)
+	}{{FormsTable, domain.NodeOwner}, {FormsThereTable, id}} {
+		found, err := at.table.Get(tx, at.owner, ref, &f)
 		if err != nil {
 			return f, fmt.Errorf("read a form: %w", err)
 		}

@@ -7,27 +7,26 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // arrivalsRow is the row of table.Settings that says when each published form reached this balai. The name is stored.
-const arrivalsRow = "published forms"
+var arrivalsRow = stored.Setting[map[Ref]time.Time]{ID: "published forms"}
 
 // Publish keeps a form that the officers have published. A version that is here stays as it is, because
 // answers are read with the questions that they were given to.
 func Publish(tx domain.Tx, f Form, now time.Time) error {
-	if there, err := tx.Get(table.Forms, domain.NodeOwner, string(f.Ref()), new(Form)); there || err != nil {
+	if there, err := FormsTable.Get(tx, domain.NodeOwner, f.Ref(), new(Form)); there || err != nil {
 		return err
 	}
 	arrived := map[Ref]time.Time{}
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, arrivalsRow, &arrived); err != nil {
+	if _, err := arrivalsRow.Get(tx, &arrived); err != nil {
 		return err
 	}
 	arrived[f.Ref()] = now
 	if err := PutVersion(tx, f, false); err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, arrivalsRow, arrived)
+	return arrivalsRow.Put(tx, arrived)
 }
 
 // KeptBy returns those forms of all among which Current chooses for a case. Of what the officers published these
@@ -38,8 +37,8 @@ func KeptBy(tx domain.Tx, c domain.Case, all []Form, now time.Time) ([]Form, err
 		return all, nil
 	}
 	var arrived map[Ref]time.Time
-	_, err1 := tx.Get(table.Settings, domain.NodeOwner, arrivalsRow, &arrived)
-	sheets, err2 := stored.Rows[FormInstance](tx, table.FormSheets, c.ID)
+	_, err1 := arrivalsRow.Get(tx, &arrived)
+	sheets, err2 := FormSheetsTable.Rows(tx, c.ID)
 	began, err3 := beginningOf(tx, c, sheets)
 	var kept, later []Form
 	for _, f := range all {
@@ -63,7 +62,7 @@ func KeptBy(tx domain.Tx, c domain.Case, all []Form, now time.Time) ([]Form, err
 
 // beginningOf returns when the work on a case began. One that was handed over is opened anew here, but its steps and sheets come with it.
 func beginningOf(tx domain.Tx, c domain.Case, sheets []FormInstance) (time.Time, error) {
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	moments := []time.Time{c.Opened}
 	for _, s := range steps {
 		moments = append(moments, s.At)

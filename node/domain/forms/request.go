@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // RequestID names a Request.
@@ -33,6 +35,8 @@ type Request struct {
 	Why      string        `json:"why,omitempty" doc:"It was declined"`
 	Ended    time.Time     `json:"ended,omitzero"`
 }
+
+var SectionRequestsTable = stored.Table[Request]{Name: table.SectionRequests}
 
 // IsOpen reports whether the colleague is still asked.
 func (r Request) IsOpen() bool { return r.Outcome == "" }

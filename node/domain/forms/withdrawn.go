@@ -6,11 +6,10 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // withdrawnRow is the row of table.Settings with the published forms that the officers have withdrawn. The name is stored.
-const withdrawnRow = "withdrawn forms"
+var withdrawnRow = stored.Setting[[]Ref]{ID: "withdrawn forms"}
 
 // Withdraw stops offering a published form. The form stays stored, and a case that has a sheet of it keeps it.
 func Withdraw(tx domain.Tx, ref Ref) error {
@@ -18,17 +17,17 @@ func Withdraw(tx domain.Tx, ref Ref) error {
 	if err != nil || slices.Contains(withdrawn, ref) {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, withdrawnRow, append(withdrawn, ref))
+	return withdrawnRow.Put(tx, append(withdrawn, ref))
 }
 
 func withdrawnForms(tx domain.Tx) ([]Ref, error) {
-	return stored.Row[[]Ref](tx, table.Settings, domain.NodeOwner, withdrawnRow)
+	return withdrawnRow.Value(tx)
 }
 
 // Available returns the program's forms, the balai's own and the published ones. A withdrawn form is
 // among them only if one of the sheets uses it.
 func Available(tx domain.Tx, sheets ...FormInstance) ([]Form, error) {
-	all, err1 := stored.Rows[Form](tx, table.Forms, domain.NodeOwner)
+	all, err1 := FormsTable.Rows(tx, domain.NodeOwner)
 	withdrawn, err2 := withdrawnForms(tx)
 	all = slices.DeleteFunc(all, func(f Form) bool {
 		return slices.Contains(withdrawn, f.Ref()) && !slices.ContainsFunc(sheets, func(s FormInstance) bool { return s.Form == f.Ref() })
@@ -41,7 +40,7 @@ func AvailableTo(tx domain.Tx, id domain.CaseID) ([]Form, error) {
 	var sheets []FormInstance
 	withdrawn, err := withdrawnForms(tx)
 	if len(withdrawn) > 0 {
-		sheets, err = stored.Rows[FormInstance](tx, table.FormSheets, id)
+		sheets, err = FormSheetsTable.Rows(tx, id)
 	}
 	if err != nil {
 		return nil, err

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // The states of what somebody prepared for the head of the balai. The words are stored.
@@ -77,6 +79,8 @@ type Draft struct {
 	Outdated  []string     `json:"outdated,omitempty"` // fields that its writer must compare with the case
 	Source    *DraftSource `json:"source,omitempty"`   // nil for an answer, and in a row of an earlier release
 }
+
+var PreparedTable = stored.Table[Draft]{Name: table.Prepared}
 
 // An Aside is what two people of one balai said about what was prepared. The
 // other balai never sees it.

@@ -128,6 +128,8 @@ type Handoff struct {
 	Carers []DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them; not in lists"`
 }
 
+var HandoffsTable = stored.ReadOnly[Handoff]{Name: table.Handoffs}
+
 // Turns are the words for whose turn it is.
 const (
 	Ours   = "ours"
@@ -276,6 +278,8 @@ type Queued struct {
 	Event   uint64           `json:"event,omitempty"`
 }
 
+var QueuedTable = stored.ReadOnly[Queued]{Name: table.Outbox}
+
 // Stored is the part of a row of table.Handoffs that other features may read.
 type Stored struct {
 	Handoff
@@ -293,6 +297,8 @@ type Stored struct {
 	Trips []Period `json:"trips,omitempty"` // absences from the sender that ended with "is back", the oldest first
 	Stays []Period `json:"stays,omitempty"` // times at the destination that ended with "leaves again", likewise
 }
+
+var StoredHandoffsTable = stored.ReadOnly[Stored]{Name: table.Handoffs}
 
 // A Period is the time between two moves of a person.
 type Period struct {
@@ -354,6 +360,8 @@ type Told struct {
 	DangerUnheard bool        `json:"dangerUnheard,omitempty"` // source: the destination does not have it yet
 }
 
+var ToldTable = stored.ReadOnly[Told]{Name: table.Correspondence}
+
 // About is what the authorizer judges for a thing of a case or of a handoff: the case or, while that is not
 // here, the secrecy groups that came with the offer. Without either it is no case in particular.
 // The error is NotFound if the case was erased.
@@ -369,11 +377,11 @@ func About(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Unopened,
 
 // StandIn has the secrecy groups of the case of a handoff that is not here yet, and nothing else.
 func StandIn(tx domain.Tx, h domain.HandoffID) (*domain.Case, error) {
-	p, err := stored.Row[Told](tx, table.Correspondence, h, h)
+	p, err := ToldTable.Row(tx, h, h)
 	if p.Summary != nil {
 		return &domain.Case{Confidentiality: p.Summary.Groups()}, err
 	}
-	row, rowErr := stored.Row[Stored](tx, table.Handoffs, domain.NodeOwner, h)
+	row, rowErr := StoredHandoffsTable.Row(tx, domain.NodeOwner, h)
 	c := &domain.Case{}
 	if row.needsAllGrants() {
 		c.Confidentiality = slices.Clone(domain.ConfidentialityGroups)

@@ -239,6 +239,19 @@ var actReasons = map[string][]string{
 // gives none.
 func ActReasons(act string) []string { return slices.Clone(actReasons[act]) }
 
+// ReasonCode converts the number under which the ledger stores the reason for an act, such as "decline", to its code. 0 becomes "".
+func ReasonCode(act string, number uint8) string {
+	if number == 0 {
+		return ""
+	}
+	codes := actReasons[act]
+	if int(number) > len(codes) {
+		// A newer version of this program has sent a reason that this one does not know, so it is shown as "lainnya" (other).
+		return "lainnya"
+	}
+	return codes[number-1]
+}
+
 // Check returns what is wrong with in as the words of an act on a handoff.
 func (in StepInput) Check(act string, h Handoff) []domain.FieldError {
 	var f domain.Checker

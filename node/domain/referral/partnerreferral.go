@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // States of an outside referral. They are stored.
@@ -77,6 +79,8 @@ type PartnerReferral struct {
 
 	SignedLater bool `json:"signedLater,omitempty" doc:"The letter was not signed with the referral: it goes through the office first"`
 }
+
+var OutsidesTable = stored.Table[PartnerReferral]{Name: table.Outsides}
 
 // A PartnerReferralMoment is what the timeline of a case shows of a referral to a
 // partner: that it was sent, or that it was answered.

@@ -21,9 +21,10 @@ import (
 const ArrivalTopic = "arrival"
 
 // Rows of Settings.
-const (
-	lostArrivalRow = "lost arrival "         // and the id that the case had; it stays, because another peer may answer later
-	deferredRow    = "deferred revocations " // and a handle
+var (
+	// The id ends with the id that the case had; it stays, because another peer may answer later.
+	lostArrivalRow = stored.Setting[Arrival]{ID: "lost arrival "}
+	deferredRow    = stored.Setting[[]Deferred]{ID: "deferred revocations "} // and a handle
 )
 
 // An Arrival is what the record of an arrived case says, as JSON.
@@ -34,7 +35,7 @@ type Arrival struct {
 
 // ReadArrival is the Read of the rule with ArrivalTopic.
 func ReadArrival(tx domain.Tx, subject Effect) (says string, known bool, _ error) {
-	c, err := stored.Row[domain.Case](tx, table.Cases, subject.ID, subject.ID)
+	c, err := domain.CasesTable.Row(tx, subject.ID, subject.ID)
 	if err != nil {
 		return "", false, err
 	}
@@ -51,14 +52,14 @@ func NoteLostArrival(tx domain.Tx, e Effect) error {
 	if err := json.Unmarshal([]byte(e.Says), &a); err != nil {
 		return errors.New("the record of an arrival cannot be read")
 	}
-	isHere, err := tx.Get(table.Cases, e.ID, e.ID, new(struct{}))
+	isHere, err := stored.Has(tx, table.Cases, e.ID, e.ID)
 	if err != nil {
 		return err
 	}
 	if isHere {
 		return nil
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, lostArrivalRow+e.ID, a)
+	return lostArrivalRow.Of(e.ID).Put(tx, a)
 }
 
 // ArrivalsFirst orders subjects so that an arrival is known before the revocations of its case are carried out.
@@ -78,7 +79,7 @@ func LostArrivalOf(tx domain.Tx, e Effect) (a Arrival, isLost bool, err error) {
 	if !isOfCase {
 		return a, false, nil
 	}
-	isLost, err = tx.Get(table.Settings, domain.NodeOwner, lostArrivalRow+string(id), &a)
+	isLost, err = lostArrivalRow.Of(id).Get(tx, &a)
 	return a, isLost, err
 }
 
@@ -113,28 +114,28 @@ func Defer(tx domain.Tx, d Deferred) error {
 		all = append(all, d)
 	}
 	if len(all) == 0 {
-		return tx.Delete(table.Settings, domain.NodeOwner, deferredRow+d.Handle)
+		return deferredRow.Of(d.Handle).Delete(tx)
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, deferredRow+d.Handle, all)
+	return deferredRow.Of(d.Handle).Put(tx, all)
 }
 
 // DeferredFor returns what waits for the case with a handle.
 func DeferredFor(tx domain.Tx, handle string) ([]Deferred, error) {
-	return stored.Row[[]Deferred](tx, table.Settings, domain.NodeOwner, deferredRow+handle)
+	return deferredRow.Of(handle).Value(tx)
 }
 
 // AllDeferred returns what waits for any case.
 func AllDeferred(tx domain.Tx) ([]Deferred, error) {
-	lists, err := stored.WithPrefix[[]Deferred](tx, table.Settings, domain.NodeOwner, deferredRow)
+	lists, err := deferredRow.Family(tx)
 	return slices.Concat(lists...), err
 }
 
 // ReturnedCase returns the case of an arrival, if its file is here again.
 func (a Arrival) ReturnedCase(tx domain.Tx) (c domain.Case, isHere bool, _ error) {
-	id, err := stored.Row[domain.CaseID](tx, table.Handles, domain.NodeOwner, a.Handle)
+	id, err := domain.HandlesTable.Row(tx, domain.NodeOwner, a.Handle)
 	if id == "" {
 		return c, false, err
 	}
-	isHere, err = tx.Get(table.Cases, string(id), string(id), &c)
+	isHere, err = domain.CasesTable.Get(tx, id, id, &c)
 	return c, isHere, err
 }

@@ -12,7 +12,7 @@ import (
 
 // pendingRow begins a row of Settings. A case follows, or the table and id of one of the node's own rows.
 // So an access check needs one look-up, and the mark can be written while the case's rows cannot.
-const pendingRow = "not kept: pending revocations "
+var pendingRow = stored.Setting[PendingList]{ID: "not kept: pending revocations "}
 
 // Pending is a revocation that was heard and is not carried out yet.
 type Pending struct {
@@ -45,8 +45,8 @@ func PendingFor(tx domain.Tx, id domain.CaseID) (PendingList, error) {
 
 // PendingCases returns the cases for which something is pending.
 func PendingCases(tx domain.Tx) (ids []domain.CaseID, err error) {
-	err = stored.Each(tx, table.Settings, domain.NodeOwner, pendingRow, func(row string, _ PendingList) error {
-		if scope := row[len(pendingRow):]; domain.IsID(scope) {
+	err = pendingRow.Each(tx, func(row string, _ PendingList) error {
+		if scope := row[len(pendingRow.ID):]; domain.IsID(scope) {
 			ids = append(ids, domain.CaseID(scope))
 		}
 		return nil
@@ -68,7 +68,7 @@ func PendingOf(tx domain.Tx, subject Effect) (says string, _ error) {
 }
 
 func pendingIn(tx domain.Tx, scope string) (PendingList, error) {
-	return stored.Row[PendingList](tx, table.Settings, domain.NodeOwner, pendingRow+scope)
+	return pendingRow.Of(scope).Value(tx)
 }
 
 func nodeScope(t table.Name, id string) string { return string(t) + "/" + id }
@@ -126,9 +126,9 @@ func changePending(tx domain.Tx, e Effect, change func(PendingList, int) Pending
 		switch {
 		case slices.Equal(before, after):
 		case len(after) == 0:
-			err = tx.Delete(table.Settings, domain.NodeOwner, pendingRow+scope)
+			err = pendingRow.Of(scope).Delete(tx)
 		default:
-			err = tx.Put(table.Settings, domain.NodeOwner, pendingRow+scope, after)
+			err = pendingRow.Of(scope).Put(tx, after)
 		}
 		if err != nil {
 			return err
@@ -139,7 +139,7 @@ func changePending(tx domain.Tx, e Effect, change func(PendingList, int) Pending
 
 // CountFailed returns how many revocations could not be carried out.
 func CountFailed(tx domain.Tx) (int, error) {
-	lists, err := stored.WithPrefix[PendingList](tx, table.Settings, domain.NodeOwner, pendingRow)
+	lists, err := pendingRow.Family(tx)
 	failed := map[Effect]bool{}
 	for _, p := range slices.Concat(lists...) {
 		if p.Failed {
@@ -151,6 +151,6 @@ func CountFailed(tx domain.Tx) (int, error) {
 
 // CaseOfPendingRow returns the case whose pending revocations a row of table.Settings holds.
 func CaseOfPendingRow(row string) (_ domain.CaseID, ok bool) {
-	scope, isPending := strings.CutPrefix(row, pendingRow)
+	scope, isPending := strings.CutPrefix(row, pendingRow.ID)
 	return domain.CaseID(scope), isPending && domain.IsID(scope)
 }

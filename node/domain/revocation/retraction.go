@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -64,6 +65,8 @@ type Retraction struct {
 	Undone time.Time         `json:"undone,omitzero"` // it is never cleared, so messages may come in any order
 	Moved  bool              `json:"moved,omitempty"` // the entry is in another case now, so nobody keeps its content for an undo
 }
+
+var RetractionsTable = stored.ReadOnly[Retraction]{Name: table.Retractions}
 
 // InForce reports whether r was not undone.
 func (r Retraction) InForce() bool { return r.Undone.IsZero() }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -156,7 +157,7 @@ func (rs Rules) Apply(ctx context.Context, e Effect) error {
 func (rs Rules) InForce(tx domain.Tx) (all []Effect, err error) {
 	for _, rule := range rs {
 		var previous Effect
-		failed := tx.All(rule.Table, func(owner, id string, _ func(any) error) (bool, error) {
+		failed := stored.AllIDs(tx, rule.Table, func(owner, id string) (bool, error) {
 			subject, revokes := rule.subjectOf(owner, id)
 			if !revokes || subject == previous {
 				return true, nil

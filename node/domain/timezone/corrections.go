@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 )
 
 // MaxCorrections keeps the history small enough for a balai's entry in the directory.
@@ -22,8 +23,8 @@ type Correction struct {
 // Corrections are those of one balai, the oldest first. None is ever removed.
 type Corrections []Correction
 
-// Row is the id of a balai's Corrections in the table of settings. A node has those of all balai that it has heard of.
-func Row(balai domain.BalaiCode) string { return "zone corrections/" + string(balai) }
+// Rows has the Corrections of each balai. A node has those of all balai that it has heard of.
+var Rows = stored.Setting[Corrections]{ID: "zone corrections/"}
 
 // Current returns the name of the newest zone, or uncorrected if there is no correction.
 func (all Corrections) Current(uncorrected string) string {

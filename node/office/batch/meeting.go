@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 // The words of a meeting in each file, which is Indonesian.
@@ -67,7 +66,7 @@ func (s step) checkReview(tx domain.Tx, c domain.Case) error {
 	if doubts := care.DayDoubts(c, s.in.Meeting.Day, s.cfg.Now()); len(doubts) > 0 {
 		return domain.JoinFieldErrors(domain.FieldError{Field: doubts[0].Field, Words: doubts[0].Words})
 	}
-	conferences, err := care.RecordsOf[care.Conference](tx, table.Conferences, c.ID)
+	conferences, err := care.RecordsOf(tx, care.ConferencesTable, c.ID)
 	if err != nil {
 		return err
 	}

@@ -78,7 +78,7 @@ func (s step) checkService(tx domain.Tx, c domain.Case) error {
 	if doubts := care.DayDoubts(c, s.in.Service.Day, s.cfg.Now()); len(doubts) > 0 {
 		return domain.JoinFieldErrors(domain.FieldError{Field: doubts[0].Field, Words: doubts[0].Words})
 	}
-	if err := checkIsNew(tx, table.Services, c.ID, *s.in.Service); err != nil {
+	if err := checkIsNew(tx, care.ServicesTable, c.ID, *s.in.Service); err != nil {
 		return err
 	}
 	return checkAidIsNew(tx, c, *s.in.Service)
@@ -93,12 +93,12 @@ func (s step) checkVisit(tx domain.Tx, c domain.Case) error {
 	if c.Died != "" {
 		return errDied
 	}
-	return checkIsNew(tx, table.Tasks, c.ID, s.in.Visit.task())
+	return checkIsNew(tx, care.TasksTable, c.ID, s.in.Visit.task())
 }
 
 // checkIsNew catches a second batch with the same content, such as one that a colleague made.
-func checkIsNew[T comparable](tx domain.Tx, t table.Name, id domain.CaseID, entry T) error {
-	records, err := care.RecordsOf[T](tx, t, id)
+func checkIsNew[T comparable](tx domain.Tx, t stored.Table[care.Record[T]], id domain.CaseID, entry T) error {
+	records, err := care.RecordsOf(tx, t, id)
 	if slices.ContainsFunc(records, func(r care.Record[T]) bool { return r.Data == entry }) {
 		return errHasEntry
 	}
@@ -131,7 +131,7 @@ func (s step) retract(ctx context.Context) error {
 // unchanged keeps an entry that somebody has corrected or completed since.
 func unchanged(t table.Name) func(step, domain.Tx, domain.Case) error {
 	return func(s step, tx domain.Tx, _ domain.Case) error {
-		record, err := stored.Row[care.Record[struct{}]](tx, t, s.Case, s.Entry)
+		record, err := care.JSONRecords(t).Row(tx, s.Case, s.Entry)
 		if record.Version > 1 {
 			return domain.Conflict.Because("this entry was changed afterwards; take it back in the case itself")
 		}
@@ -150,7 +150,7 @@ func (s step) withdraw(ctx context.Context) error {
 }
 
 func (s step) checkUnsigned(tx domain.Tx, _ domain.Case) error {
-	nomination, err := stored.Row[programme.Nomination](tx, table.Nominees, s.Case, s.Entry)
+	nomination, err := programme.NomineesTable.Row(tx, s.Case, s.Entry)
 	if nomination.State == programme.Sent {
 		return domain.Conflict.Because("the letter is signed already; withdraw the person on the page of the proposal")
 	}

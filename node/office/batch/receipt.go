@@ -8,7 +8,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -62,7 +61,7 @@ func (list *ReceiptList) add(r *domain.GuardedTx, it item, alone bool) error {
 		list.Omitted++
 		return err
 	}
-	record, err := stored.Row[care.Record[care.Service]](r, table.Services, c.ID, it.Entry)
+	record, err := care.ServicesTable.Row(r, c.ID, it.Entry)
 	if err != nil || record.ID == "" { // it was entered in error
 		return err
 	}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
@@ -31,8 +30,8 @@ func (*Service) eventHandlers() feature.EventHandlers {
 // tableHooks returns the hooks for erasure and retention.
 func (s *Service) tableHooks() []feature.TableHooks {
 	return []feature.TableHooks{
-		{Table: table.Batches, Search: feature.Each(table.Batches, casesOfInput), Erase: s.eraseInput, Sweep: s.sweep},
-		feature.PointingTo(table.BatchItems, func(it item) []domain.CaseID { return []domain.CaseID{it.Case} }),
+		{Table: table.Batches, Search: feature.Each(batchesTable, casesOfInput), Erase: s.eraseInput, Sweep: s.sweep},
+		feature.PointingTo(batchItemsTable, func(it item) []domain.CaseID { return []domain.CaseID{it.Case} }),
 	}
 }
 
@@ -50,7 +49,7 @@ func casesOfInput(tx domain.Tx, h header, row *feature.Row) error {
 
 func (s *Service) eraseInput(ctx context.Context, _ feature.Who, rows []feature.Row) error {
 	return feature.Change(ctx, s.cfg.Store, rows, func(tx domain.Tx, row feature.Row) error {
-		h, err := stored.Row[header](tx, table.Batches, row.Owner, row.ID)
+		h, err := batchesTable.Row(tx, row.Owner, row.ID)
 		switch h.State {
 		case Previewed:
 			return h.delete(tx)
@@ -72,7 +71,7 @@ func (s *Service) isExpired(h header) bool {
 
 func (s *Service) sweep(ctx context.Context) error {
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		expired, err := stored.Where(tx, table.Batches, s.isExpired)
+		expired, err := batchesTable.Where(tx, s.isExpired)
 		if err != nil {
 			return err
 		}

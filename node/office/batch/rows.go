@@ -52,6 +52,8 @@ type header struct {
 	Checked []string `json:"checked,omitempty"`
 }
 
+var batchesTable = stored.Table[header]{Name: table.Batches}
+
 var errNoBatch = domain.NotFound.Because("there is no such batch; select the cases again")
 
 func headerKey(user domain.UserID, id string) string { return string(user) + "/" + id }
@@ -60,15 +62,15 @@ func loadHeader(tx domain.Tx, user domain.UserID, id string) (header, error) {
 	if !domain.IsID(id) {
 		return header{}, errNoBatch
 	}
-	return stored.Need[header](tx, table.Batches, domain.NodeOwner, headerKey(user, id), errNoBatch)
+	return batchesTable.Need(tx, domain.NodeOwner, headerKey(user, id), errNoBatch)
 }
 
 func (h header) save(tx domain.Tx) error {
-	return tx.Put(table.Batches, domain.NodeOwner, headerKey(h.User, h.ID), h)
+	return batchesTable.Put(tx, domain.NodeOwner, headerKey(h.User, h.ID), h)
 }
 
 func (h header) items(tx domain.Tx) ([]item, error) {
-	return stored.WithPrefix[item](tx, table.BatchItems, domain.NodeOwner, h.ID+"/")
+	return batchItemsTable.WithPrefix(tx, domain.NodeOwner, h.ID+"/")
 }
 
 func (h header) delete(tx domain.Tx) error {
@@ -117,6 +119,8 @@ type item struct {
 	GotBefore bool `json:"gotBefore,omitempty"` // at the preview, the person already had the item
 }
 
+var batchItemsTable = stored.Table[item]{Name: table.BatchItems}
+
 type assignment struct {
 	Lead domain.UserID `json:"lead,omitempty"`
 	Unit string        `json:"unit,omitempty"`
@@ -125,7 +129,7 @@ type assignment struct {
 func (it item) key() string { return fmt.Sprintf("%s/%05d", it.Batch, it.Position) }
 
 func (it item) save(tx domain.Tx) error {
-	return tx.Put(table.BatchItems, domain.NodeOwner, it.key(), it)
+	return batchItemsTable.Put(tx, domain.NodeOwner, it.key(), it)
 }
 
 // refuse records why the action, or its undo, is not applied to the case.

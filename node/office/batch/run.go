@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/loop"
 )
 
@@ -111,7 +110,7 @@ func loadDue(tx domain.Tx, user domain.UserID, id string) (header, []item, error
 func (s *Service) Run(ctx context.Context) {
 	for range loop.Every(ctx, retryEvery, s.wake) {
 		busy, err := stored.In(s.cfg.Store.View, func(tx domain.Tx) ([]header, error) {
-			return stored.Where(tx, table.Batches, func(h header) bool { return h.State.Busy() })
+			return batchesTable.Where(tx, func(h header) bool { return h.State.Busy() })
 		})
 		for _, h := range busy {
 			// A batch that fails does not hold up the others.

@@ -55,8 +55,8 @@ func (s step) commit(ctx context.Context, h header) error {
 
 // checkStillDue fails if another request, an undo or an erasure came first.
 func checkStillDue(tx domain.Tx, h header, it item) error {
-	storedHeader, err1 := stored.Row[header](tx, table.Batches, domain.NodeOwner, headerKey(h.User, h.ID))
-	storedItem, err2 := stored.Row[item](tx, table.BatchItems, domain.NodeOwner, it.key())
+	storedHeader, err1 := batchesTable.Row(tx, domain.NodeOwner, headerKey(h.User, h.ID))
+	storedItem, err2 := batchItemsTable.Row(tx, domain.NodeOwner, it.key())
 	if storedHeader.State != h.State || storedItem.Outcome != it.Outcome {
 		return cmp.Or(err1, err2, errSuperseded)
 	}

@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -131,7 +130,7 @@ func summarize(h header, items []item) Batch {
 func (s *Service) List(ctx context.Context, by domain.Actor, cursor string, limit int) (page domain.Page[ListedBatch], err error) {
 	err = s.cfg.Read(ctx, by, domain.Find, ofBatch, func(r *domain.GuardedTx) error {
 		var all []ListedBatch
-		err := stored.Each(r, table.Batches, domain.NodeOwner, headerKey(by.User, ""), func(_ string, h header) error {
+		err := batchesTable.Each(r, domain.NodeOwner, headerKey(by.User, ""), func(_ string, h header) error {
 			all = append(all, h.listed())
 			return nil
 		})

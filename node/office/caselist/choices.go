@@ -6,8 +6,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/refdata"
 	"serasi/node/office/report"
@@ -88,7 +86,7 @@ var workerChoices = choices{stored: func(tx domain.Tx) ([]choice, error) {
 }}
 
 var houseChoices = choices{stored: func(tx domain.Tx) (all []choice, err error) {
-	dormitories, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
+	dormitories, err := care.HousesTable.Rows(tx, domain.NodeOwner)
 	for _, h := range dormitories {
 		all = append(all, choice{string(h.ID), label(h.Name, h.Name)})
 	}

@@ -9,16 +9,19 @@ import (
 	"github.com/RoaringBitmap/roaring/v2"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/table"
 )
 
 // An index holds what can be asked about all cases. Its bitmaps hold positions in rows.
 type index struct {
+	follower   rowcache.Follower
 	rows       []row
 	positions  map[caseKey]uint32
 	columns    map[string]map[level]bitmaps // by attribute
 	byAccess   map[accessKey]*roaring.Bitmap
-	links      map[uint32]link // only of people with several cases
-	linked     *roaring.Bitmap // the keys of links
+	links      map[uint32]domain.PersonID // only of people with several cases
+	linked     *roaring.Bitmap            // the keys of links
 	unreadable map[domain.CaseID]bool
 }
 
@@ -51,12 +54,6 @@ type dates struct {
 	changed             uint32 // Unix seconds
 }
 
-// A link ties a case to the other cases of its person.
-type link struct {
-	person domain.PersonID
-	others []domain.CaseID
-}
-
 type eventKind int
 
 const (
@@ -76,6 +73,7 @@ type event struct {
 type eventDetails struct {
 	code           string // the reason for leaving, or the component of a service
 	activity, item value
+	wasHandedOver  bool // of a stay
 }
 
 func (e eventSummary) event() event { return event{e.first, e.last, e.rupiah, unique.Make(e.details)} }
@@ -92,10 +90,11 @@ func (r *row) events(kind eventKind) []event {
 
 func newIndex() *index {
 	return &index{
+		follower:   rowcache.Follower{Owners: table.Cases},
 		positions:  map[caseKey]uint32{},
 		columns:    map[string]map[level]bitmaps{},
 		byAccess:   map[accessKey]*roaring.Bitmap{},
-		links:      map[uint32]link{},
+		links:      map[uint32]domain.PersonID{},
 		linked:     roaring.New(),
 		unreadable: map[domain.CaseID]bool{},
 	}
@@ -115,8 +114,8 @@ func (x *index) add(s *summary) {
 	}
 	x.rows[n] = row{s.id, s.dates, history, int32(len(s.stays)), int32(len(s.services))}
 	bitmapIn(x.byAccess, s.access).Add(n)
-	if len(s.link.others) > 0 {
-		x.links[n] = s.link
+	if s.isLinked {
+		x.links[n] = s.person
 		x.linked.Add(n)
 	}
 	for _, e := range s.entries {

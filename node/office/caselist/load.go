@@ -2,7 +2,6 @@ package caselist
 
 import (
 	"serasi/node/domain"
-	"serasi/node/domain/data/rowcache"
 	"serasi/node/platform/memindex"
 )
 
@@ -10,7 +9,6 @@ import (
 type Loader struct {
 	service *Service
 	index   *index
-	began   rowcache.Moment
 	err     error
 	done    chan struct{}
 }
@@ -19,8 +17,7 @@ type Loader struct {
 func (s *Service) BeginLoad() *Loader {
 	l := &Loader{service: s, index: newIndex(), done: make(chan struct{})}
 	l.err = s.cfg.Store.View(func(tx domain.Tx) error {
-		l.began = rowcache.MomentOf(tx)
-		changedSince(tx, l.began)
+		l.index.follower.Begin(tx)
 		return nil
 	})
 	s.cache.mu.Lock()
@@ -39,7 +36,7 @@ func (l *Loader) Finish(passErr error) {
 	c.mu.Lock()
 	c.loading, c.tooLarge = nil, len(l.index.rows) >= preloadUpTo
 	if l.err == nil && passErr == nil && !c.tooLarge {
-		c.index, c.moment = l.index, l.began
+		c.index = l.index
 	}
 	l.index = nil
 	c.mu.Unlock()
@@ -51,7 +48,8 @@ func (s *Service) CheckpointPart() *memindex.Part { return s.partFilling(newInde
 
 func (s *Service) partFilling(x *index) *memindex.Part {
 	return memindex.Source[summary]{
-		Inputs: s.cfg.Balai,
+		Inputs:   s.cfg.Balai,
+		Follower: &x.follower,
 		Reader: func(tx domain.Tx) (func(memindex.Owner) (*summary, error), error) {
 			return func(o memindex.Owner) (*summary, error) {
 				if o.Case == nil {

@@ -7,8 +7,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/office/report"
 )
@@ -126,11 +124,11 @@ func (s answeredSection) scoreLevel(key string) level {
 
 // readAnswers returns the sections of the oldest sheet first.
 func readAnswers(tx domain.Tx, id domain.CaseID) (list []answeredSection, err error) {
-	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
+	sheets, err := forms.FormSheetsTable.Rows(tx, id)
 	if err != nil || len(sheets) == 0 {
 		return nil, err
 	}
-	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, id)
+	answers, err := forms.FormAnswersTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -32,6 +32,8 @@ type SavedList struct {
 	Shared bool   `json:"shared,omitempty" doc:"For the whole balai; needs a supervisor or the head"`
 }
 
+var savedListsTable = stored.Table[SavedList]{Name: table.SavedLists}
+
 func (l SavedList) rowID(user domain.UserID) string {
 	if l.Shared {
 		return "shared " + l.ID
@@ -47,7 +49,7 @@ func (l SavedList) permission() domain.Action {
 }
 
 func readSaved(tx domain.Tx, user domain.UserID, shared bool) ([]SavedList, error) {
-	lists, err := stored.WithPrefix[SavedList](tx, table.SavedLists, domain.NodeOwner, SavedList{Shared: shared}.rowID(user))
+	lists, err := savedListsTable.WithPrefix(tx, domain.NodeOwner, SavedList{Shared: shared}.rowID(user))
 	slices.SortFunc(lists, func(a, b SavedList) int { return spelling.CompareLabels(foldText(a.Name), foldText(b.Name)) })
 	return lists, err
 }
@@ -85,7 +87,7 @@ func (s *Service) Save(ctx context.Context, by domain.Actor, list SavedList) (Sa
 			return domain.Invalid.Because("there are already %d saved lists: delete one first", maxSaved)
 		}
 		list.ID = cmp.Or(earlier.ID, s.cfg.NewID())
-		return r.Put(table.SavedLists, domain.NodeOwner, list.rowID(by.User), list)
+		return savedListsTable.Put(r, domain.NodeOwner, list.rowID(by.User), list)
 	})
 	return stored.ZeroOnError(list, err)
 }

@@ -332,10 +332,10 @@ func (s *selection) people() int {
 	}
 	met := map[domain.PersonID]bool{}
 	for n := range roaring.Values(roaring.FastAnd(s.linked, s.cases, s.visible.at(inReport))) {
-		if met[s.links[n].person] {
+		if met[s.links[n]] {
 			count--
 		}
-		met[s.links[n].person] = true
+		met[s.links[n]] = true
 	}
 	return count
 }

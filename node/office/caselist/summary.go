@@ -14,7 +14,8 @@ type summary struct {
 	id              caseKey
 	access          accessKey
 	dates           dates
-	link            link
+	person          domain.PersonID // only if isLinked
+	isLinked        bool            // the person has other cases
 	entries         []entry
 	stays, services []eventSummary
 	deliveries      []eventSummary
@@ -54,7 +55,7 @@ func (s *Service) summarize(tx domain.Tx, c domain.Case) (*summary, error) {
 	}
 	sum := &summary{id: keyOf(c.ID), access: accessKeyOf(c), entries: answerEntries(facts, sections)}
 	if len(facts.Related) > 0 {
-		sum.link = link{facts.CountsAs, facts.Related}
+		sum.person, sum.isLinked = facts.CountsAs, true
 	}
 	born, _ := facts.Person.Born()
 	died := dayOf(c.Died.In(time.UTC)).date()
@@ -65,7 +66,7 @@ func (s *Service) summarize(tx domain.Tx, c domain.Case) (*summary, error) {
 		}
 	}
 	for _, stay := range facts.Stays {
-		reason := eventDetails{code: strings.TrimPrefix(stay.Reason, "out.")}
+		reason := eventDetails{code: strings.TrimPrefix(stay.Reason, "out."), wasHandedOver: stay.WasHandedOver}
 		sum.stays = append(sum.stays, eventSummary{first: dayOf(stay.In.In(zone)), last: dayOf(stay.Out.In(zone)), details: reason})
 	}
 	for _, service := range facts.Services {

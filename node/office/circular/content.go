@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/question"
 )
 
 // The kinds of circular. The words are signed.
@@ -22,7 +23,7 @@ const (
 	Services = "services"
 )
 
-// Kinds are all that can be published from a file. See also Withdrawal.
+// Kinds are all that can be published from a file. See also Withdrawal and Question.
 var Kinds = []string{Form, Laws, Holidays, Services}
 
 const (
@@ -36,6 +37,7 @@ type Content struct {
 	Laws     []letter.Law         `json:"laws,omitempty"`
 	Holidays []care.Holiday       `json:"holidays,omitempty"`
 	Services []care.CatalogueLine `json:"services,omitempty"`
+	Question *question.Question   `json:"question,omitempty"`
 
 	withdraws *Text
 }
@@ -44,6 +46,8 @@ func (c Content) name() string {
 	switch {
 	case c.withdraws != nil:
 		return c.withdraws.ID()
+	case c.Question != nil:
+		return nameOfQuestion(*c.Question)
 	case c.Form != nil:
 		return c.Form.Code
 	case c.Holidays != nil:
@@ -70,6 +74,9 @@ func Read(kind string, file []byte) (c Content, err error) {
 	case kind == Form:
 		c.Form = new(forms.Form)
 		*c.Form, err = forms.Read(file)
+	case kind == Question:
+		c.Question = new(question.Question)
+		*c.Question, err = question.Read(file)
 	case kind == Withdrawal:
 		c.withdraws, err = readWithdrawal(file)
 	default:
@@ -226,6 +233,8 @@ func readServices(rows []listRow) (Content, error) {
 // use puts content into use at this balai.
 func (s *Service) use(tx domain.Tx, c Content) error {
 	switch {
+	case c.Question != nil: // nothing happens until the head has agreed
+		return nil
 	case c.Holidays != nil:
 		return s.cfg.Care.TakeDecree(tx, c.Holidays)
 	case c.Services != nil:

@@ -9,6 +9,8 @@ import (
 	"serasi/node/cluster/broadcast"
 	"serasi/node/cluster/multisig"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // How much a list holds. What one officer can add has a bound of its own, so that one stolen key
@@ -37,6 +39,8 @@ type entry struct {
 	text      Text
 	withdrawn bool
 }
+
+var circularsTable = stored.Table[entry]{Name: table.Circulars}
 
 func (e entry) published() bool { return !e.Published.IsZero() }
 

@@ -81,7 +81,7 @@ func (*Service) eventHandlers() feature.EventHandlers {
 }
 
 func listOf(tx domain.Tx) (list, error) {
-	l, err := stored.Rows[entry](tx, table.Circulars, domain.NodeOwner)
+	l, err := circularsTable.Rows(tx, domain.NodeOwner)
 	for i := range l {
 		l[i].text, _ = ParseText(l[i].Signed.Text) // it was read before it was kept
 	}
@@ -89,7 +89,7 @@ func listOf(tx domain.Tx) (list, error) {
 }
 
 func fileOf(tx domain.Tx, checksum string) ([]byte, error) {
-	return stored.Row[[]byte](tx, table.CircularFiles, domain.NodeOwner, checksum)
+	return circularFilesTable.Row(tx, domain.NodeOwner, checksum)
 }
 
 // take adds signatures to the list, and puts into use what is published by them. file is that of more, unless it is here.
@@ -100,7 +100,7 @@ func (s *Service) take(tx domain.Tx, c officers, file []byte, more ...signed) (l
 	}
 	next := was.with(c, s.cfg.Clock().UTC(), more...)
 	if sum := broadcast.Checksum(file); file != nil && next.hasFile(sum) {
-		err = tx.Put(table.CircularFiles, domain.NodeOwner, sum, file)
+		err = circularFilesTable.Put(tx, domain.NodeOwner, sum, file)
 		if err != nil {
 			return nil, err
 		}
@@ -124,13 +124,15 @@ func (s *Service) take(tx domain.Tx, c officers, file []byte, more ...signed) (l
 		if err := s.carryOut(tx, &next[i], next.isNewest(next[i])); err != nil {
 			return nil, err
 		}
-		if err := tx.Put(table.Circulars, domain.NodeOwner, next[i].text.ID(), next[i]); err != nil {
+		if err := circularsTable.Put(tx, domain.NodeOwner, next[i].text.ID(), next[i]); err != nil {
 			return nil, err
 		}
 	}
 	tx.After(s.exchange.Ring)
 	return next, nil
 }
+
+var circularFilesTable = stored.Table[[]byte]{Name: table.CircularFiles}
 
 // carryOut puts a published circular into use and tells the head, each once. What only a later program can read
 // waits for that program.
@@ -149,7 +151,7 @@ func (s *Service) carryOut(tx domain.Tx, e *entry, newest bool) error {
 	if err != nil || e.Told || !newest {
 		return err
 	}
-	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	users, err := domain.UsersTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -194,21 +196,35 @@ type Circular struct {
 }
 
 func (l list) shown(e entry, c officers) Circular {
-	x := Circular{
-		ID: e.text.ID(), Text: e.text, Signed: e.Signed.Text, State: Published, Withdraws: e.Withdraws,
+	return Circular{
+		ID: e.text.ID(), Text: e.text, Signed: e.Signed.Text, State: l.stateOf(e), Withdraws: e.Withdraws,
 		Signatures: len(e.Signed.Approvals), Needed: c.tally(e, nil).Needed, Arrived: e.Published, Clash: l.clashes(e),
 	}
+}
+
+func (l list) stateOf(e entry) string {
 	switch {
 	case e.withdrawn:
-		x.State = Withdrawn
+		return Withdrawn
 	case !e.published():
-		x.State = Gathering
+		return Gathering
 	case !l.isNewest(e):
-		x.State = Replaced
+		return Replaced
 	case !e.Used:
-		x.State = Unreadable
+		return Unreadable
 	}
-	return x
+	return Published
+}
+
+// all returns the circulars that have not lapsed, without what the other members say.
+func (l list) all(c officers) Circulars {
+	all := Circulars{Council: c.Council, Since: c.earliestDate()}
+	for _, e := range l {
+		if !e.lapsed() {
+			all.Items = append(all.Items, l.shown(e, c))
+		}
+	}
+	return all
 }
 
 // read is for all who work here. A circular is about no person, so it leaves no line in the trail.
@@ -231,10 +247,7 @@ func (s *Service) List(_ context.Context, by domain.Actor) (all Circulars, err e
 	stocks := broadcast.Notices[stock](s.exchange.View())
 	members := s.cfg.Members.Codes()
 	err = s.read(by, func(_ domain.Tx, l list, c officers) error {
-		all.Council, all.Since = c.Council, c.earliestDate()
-		for _, e := range l {
-			all.Items = append(all.Items, l.shown(e, c))
-		}
+		all = l.all(c)
 		here := l.inForce()
 		for _, code := range members {
 			if code != s.cfg.Balai && stocks[code].InForce != here {
@@ -254,12 +267,14 @@ type CircularView struct {
 	Changes []forms.Change `json:"changes,omitempty" doc:"Of a form: against the version before, or the program's"`
 	InUse   forms.Ref      `json:"inUse,omitempty" doc:"Of a form: the version that new cases get here today"`
 	File    []byte         `json:"file"`
+	Reach   *CircularReach `json:"reach,omitempty" doc:"Of one that is in force"`
 }
 
 var errNoCircular = domain.NotFound.Because("there is no such circular here, or later ones have taken its place")
 
 // Get returns one circular.
 func (s *Service) Get(_ context.Context, by domain.Actor, id string) (v CircularView, err error) {
+	stocks, members := broadcast.Notices[stock](s.exchange.View()), s.cfg.Members.Codes()
 	err = s.read(by, func(tx domain.Tx, l list, c officers) (err error) {
 		e, found := l.find(id)
 		if !found {
@@ -269,6 +284,10 @@ func (s *Service) Get(_ context.Context, by domain.Actor, id string) (v Circular
 			return err
 		}
 		v.Circular = l.shown(e, c)
+		if l.isNewest(e) {
+			stocks[s.cfg.Balai] = l.stock()
+			v.Reach = reachOf(e, l.inForce(), members, stocks)
+		}
 		if v.Content, _ = contentOf(e.text, v.File); v.Form == nil { // the state says if it cannot be read
 			return nil
 		}

@@ -25,7 +25,7 @@ const (
 
 // A Text is what officers sign.
 type Text struct {
-	Kind     string    `json:"kind" doc:"form, laws, holidays, services or withdrawal; a later release may know more"`
+	Kind     string    `json:"kind" doc:"form, laws, holidays, services, question or withdrawal; a later release may know more"`
 	Name     string    `json:"name" doc:"The code of the form, the year of the holidays, the id of what is withdrawn, or the kind"`
 	Version  int       `json:"version" doc:"Counts up for each kind and name"`
 	Made     time.Time `json:"made"`
@@ -64,6 +64,14 @@ func ParseText(s string) (t Text, err error) {
 func Compose(kind, title string, file []byte, now time.Time) (Text, error) {
 	var f domain.Checker
 	f.OneOf("kind", kind, Kinds...)
+	if err := domain.JoinFieldErrors(f...); err != nil {
+		return Text{}, err
+	}
+	return compose(kind, title, file, now)
+}
+
+func compose(kind, title string, file []byte, now time.Time) (Text, error) {
+	var f domain.Checker
 	f.Need("title", title, maxTitle)
 	if err := domain.JoinFieldErrors(f...); err != nil {
 		return Text{}, err

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"time"
 
 	"serasi/node/cluster/broadcast"
@@ -23,6 +24,42 @@ const leaderPatience = 10 * time.Second
 type stock struct {
 	List    string `json:"list"` // checksum of its list
 	InForce string `json:"inForce,omitempty"`
+	// Has are the short ids of the circulars in force. It is nil from release 1.1.
+	Has []string `json:"has,omitzero"`
+}
+
+func shortID(e entry) string { return e.text.ID()[:8] }
+
+func (l list) stock() stock {
+	s := stock{List: broadcast.Checksum(l.travelling()), InForce: l.inForce(), Has: []string{}}
+	for _, e := range l {
+		if l.isNewest(e) {
+			s.Has = append(s.Has, shortID(e))
+		}
+	}
+	return s
+}
+
+// A CircularReach says which balai have a circular, by what each last stated.
+type CircularReach struct {
+	Have    []domain.BalaiCode `json:"have"`
+	Lack    []domain.BalaiCode `json:"lack,omitempty"`
+	Unknown []domain.BalaiCode `json:"unknown,omitempty" doc:"They have stated nothing, or their release states only that they differ"`
+}
+
+func reachOf(e entry, inForceHere string, members []domain.BalaiCode, stocks map[domain.BalaiCode]stock) *CircularReach {
+	r := &CircularReach{Have: []domain.BalaiCode{}}
+	for _, code := range members {
+		switch theirs := stocks[code]; {
+		case theirs.InForce == inForceHere, slices.Contains(theirs.Has, shortID(e)):
+			r.Have = append(r.Have, code)
+		case theirs.Has != nil:
+			r.Lack = append(r.Lack, code)
+		default:
+			r.Unknown = append(r.Unknown, code)
+		}
+	}
+	return r
 }
 
 // Run exchanges circulars with the other members until ctx ends.
@@ -41,7 +78,7 @@ func (s *Service) ownStock(ctx context.Context, announced bool) (any, multisig.C
 	if err == nil {
 		l, err = s.judgedBefore(ctx, c, l)
 	}
-	return stock{List: broadcast.Checksum(l.travelling()), InForce: l.inForce()}, s.judged, err
+	return l.stock(), s.judged, err
 }
 
 func (s *Service) stored() (list, error) {

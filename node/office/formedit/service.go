@@ -14,17 +14,17 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
 const (
-	settingsRow = "form drafts"
-	ofDrafts    = "form drafts" // in the audit trail
-	maxDrafts   = 20
+	ofDrafts  = "form drafts" // in the audit trail
+	maxDrafts = 20
 )
+
+var settingsRow = stored.Setting[drafts]{ID: "form drafts"}
 
 // A Notifier tells users of something, inside a transaction.
 type Notifier func(domain.Tx, access.Notice, ...domain.UserID) error
@@ -85,7 +85,7 @@ type state struct {
 }
 
 func (s *Service) load(tx domain.Tx) (*state, error) {
-	row, rowErr := stored.Row[drafts](tx, table.Settings, domain.NodeOwner, settingsRow)
+	row, rowErr := settingsRow.Value(tx)
 	library, err := forms.Available(tx)
 	if row.ByCode == nil {
 		row.ByCode = map[string]draft{}
@@ -163,7 +163,7 @@ func (s *Service) write(ctx context.Context, by domain.Actor, f func(*domain.Gua
 		if err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, settingsRow, st.drafts)
+		return settingsRow.Put(tx, st.drafts)
 	})
 	return stored.ZeroOnError(d, err)
 }
@@ -275,7 +275,7 @@ func (s *Service) Publish(ctx context.Context, by domain.Actor, code string, ver
 
 func (s *Service) askHead(tx domain.Tx, st *state, code string) error {
 	d := st.ByCode[code]
-	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	users, err := domain.UsersTable.Rows(tx, domain.NodeOwner)
 	if err != nil || !d.Asked.IsZero() {
 		return err
 	}

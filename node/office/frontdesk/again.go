@@ -4,8 +4,6 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // issueOnce is issue, unless the visitor has a number today that is open or has missed its call. Then
@@ -44,7 +42,7 @@ func (svc *Service) heldToday(tx domain.Tx, row visitorRow) (held Ticket, said v
 	if row.Case == "" && row.Earlier == "" && row.Request == "" {
 		return held, said, nil
 	}
-	tickets, err := stored.WithPrefix[Ticket](tx, table.Tickets, domain.NodeOwner, string(svc.cfg.Today()))
+	tickets, err := ticketsTable.WithPrefix(tx, domain.NodeOwner, string(svc.cfg.Today()))
 	for _, t := range tickets {
 		if !t.Open() && t.State != Left {
 			continue

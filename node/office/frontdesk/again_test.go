@@ -81,7 +81,7 @@ func TestOnlyThoseWhoWaitGetANumberWithTheirCase(t *testing.T) {
 func TestOneEmergencyIsOneRow(t *testing.T) {
 	w := newWorld(t)
 	w.arrive(frontdesk.Arrival{Urgency: domain.Within24h})
-	for by, kind := range map[*domain.Actor]string{&head: tasklist.NoWorker, &clerk: tasklist.VisitorWaits} {
+	for by, kind := range map[*domain.Actor]string{&head: tasklist.NoWorker, &clerk: frontdesk.VisitorWaits} {
 		first := must(w.taskIndex.Day(w.ctx, *by)).Sections[0]
 		w.equal([]any{first.Name, first.Count, first.Items[0].Kind}, "[emergency 1 "+kind+"]")
 	}

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/office/publicrequest"
 	"serasi/node/platform/access"
 )
@@ -34,7 +32,7 @@ func (svc *Service) expected(tx *domain.GuardedTx, by domain.Actor) ([]publicreq
 	if err != nil || len(list) == 0 {
 		return nil, err
 	}
-	tickets, err := stored.WithPrefix[Ticket](tx, table.Tickets, domain.NodeOwner, string(svc.cfg.Today()))
+	tickets, err := ticketsTable.WithPrefix(tx, domain.NodeOwner, string(svc.cfg.Today()))
 	for _, t := range tickets {
 		if t.Appointment.IsZero() || t.State == Left {
 			continue

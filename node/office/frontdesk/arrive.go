@@ -12,6 +12,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
@@ -181,7 +182,7 @@ func (svc *Service) issue(tx domain.Tx, by domain.Actor, t *Ticket, desk Desk, r
 // nextNumber follows the stored tickets, so a clock that is set back a day repeats no number.
 func nextNumber(tx domain.Tx, prefix string) (int, error) {
 	last := 0
-	err := tx.Each(table.Tickets, domain.NodeOwner, prefix, func(id string, _ func(any) error) (more bool, err error) {
+	err := stored.EachID(tx, table.Tickets, domain.NodeOwner, prefix, func(id string) (more bool, err error) {
 		digits, more := strings.CutPrefix(id, prefix)
 		if more {
 			last, err = strconv.Atoi(digits)

@@ -14,7 +14,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -67,20 +67,9 @@ func findCase(tx *domain.GuardedTx, id domain.CaseID) (domain.Case, error) {
 	return c, err
 }
 
-func put(tx domain.Tx, t table.Name, id string, row any) error {
-	return tx.Put(t, domain.NodeOwner, id, row)
-}
-
-func get(tx domain.Tx, t table.Name, id string, row any) (found bool, err error) {
-	if found, err = tx.Get(t, domain.NodeOwner, id, row); err != nil {
-		return false, fmt.Errorf("read %s %s: %w", t, id, err)
-	}
-	return found, nil
-}
-
 // rowsBetween reads the rows with from <= id < until.
-func rowsBetween[T any](tx domain.Tx, t table.Name, from, until string) (rows []T, err error) {
-	err = tx.Each(t, domain.NodeOwner, from, func(id string, decode func(any) error) (bool, error) {
+func rowsBetween[T any](tx domain.Tx, t stored.Table[T], from, until string) (rows []T, err error) {
+	err = t.Scan(tx, domain.NodeOwner, from, func(id string, decode func(*T) error) (bool, error) {
 		if id >= until {
 			return false, nil
 		}
@@ -88,7 +77,7 @@ func rowsBetween[T any](tx domain.Tx, t table.Name, from, until string) (rows []
 		return true, decode(&rows[len(rows)-1])
 	})
 	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", t, err)
+		return nil, fmt.Errorf("read %s: %w", t.Name, err)
 	}
 	return rows, nil
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/referral"
 )
 
@@ -29,10 +29,11 @@ type DeskList struct {
 }
 
 const (
-	desksRow       = "desks" // of table.Settings
 	maxDeskName    = 40
 	maxDeskMinutes = 480
 )
+
+var desksRow = stored.Setting[DeskList]{ID: "desks"} // of table.Settings
 
 // firstDesks are those of a balai that has not changed the list.
 func firstDesks() []Desk {
@@ -82,7 +83,7 @@ func (l DeskList) Desk(letter string) (Desk, bool) {
 }
 
 func loadDesks(tx domain.Tx) (l DeskList, err error) {
-	found, err := get(tx, table.Settings, desksRow, &l)
+	found, err := desksRow.Get(tx, &l)
 	if !found {
 		l = DeskList{Desks: firstDesks(), Version: 1}
 	}
@@ -134,7 +135,7 @@ func (svc *Service) SetDesk(ctx context.Context, by domain.Actor, version uint64
 			return domain.JoinFieldErrors(domain.FieldError{Field: "closed", Words: "one desk must stay open"})
 		}
 		l.Version++
-		return put(tx, table.Settings, desksRow, l)
+		return desksRow.Put(tx, l)
 	})
 	return l, err
 }

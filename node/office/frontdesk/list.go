@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/office/publicrequest"
 	"serasi/node/platform/access"
 )
@@ -95,7 +94,7 @@ func (svc *Service) matching(tx domain.Tx, q Query) (list []Ticket, counts map[S
 	if err := domain.JoinFieldErrors(f...); err != nil {
 		return nil, nil, err
 	}
-	list, err = stored.WithPrefix[Ticket](tx, table.Tickets, domain.NodeOwner, cmp.Or(q.Month, string(q.Day), string(svc.cfg.Today())))
+	list, err = ticketsTable.WithPrefix(tx, domain.NodeOwner, cmp.Or(q.Month, string(q.Day), string(svc.cfg.Today())))
 	list = slices.DeleteFunc(list, func(t Ticket) bool { return q.Desk != "" && t.Desk != q.Desk })
 	counts = map[State]int{}
 	for _, t := range list {

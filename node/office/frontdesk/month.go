@@ -41,6 +41,8 @@ type DeskMonth struct {
 	Serving DeskTimes     `json:"serving" doc:"From the call to the end"`
 }
 
+var deskMonthsTable = stored.Table[DeskMonth]{Name: table.DeskMonths}
+
 // DeskTimes compares durations with the service standard that held at the time.
 type DeskTimes struct {
 	Count   int `json:"count"`
@@ -69,7 +71,7 @@ func countEnd(tx domain.Tx, t Ticket, n int) error {
 		return err
 	}
 	id, m := monthOf(t.Day)+" "+t.Desk, DeskMonth{Ends: map[State]int{}}
-	if _, err := get(tx, table.DeskMonths, id, &m); err != nil {
+	if _, err := deskMonthsTable.Get(tx, domain.NodeOwner, id, &m); err != nil {
 		return err
 	}
 	m.Letter, m.Name = desk.Letter, desk.Name
@@ -88,7 +90,7 @@ func countEnd(tx domain.Tx, t Ticket, n int) error {
 	if t.State == Referred {
 		figures = append(figures, desk.Bidang.ReferredFigure())
 	}
-	if err := put(tx, table.DeskMonths, id, m); err != nil {
+	if err := deskMonthsTable.Put(tx, domain.NodeOwner, id, m); err != nil {
 		return err
 	}
 	return care.CountInMonth(tx, t.Day, n, figures...)
@@ -100,7 +102,7 @@ func (svc *Service) Month(ctx context.Context, by domain.Actor, month string) (d
 		return nil, domain.JoinFieldErrors(domain.FieldError{Field: "month", Words: "is not a month such as 2026-11"})
 	}
 	err = svc.peek(ctx, by, func(tx *domain.GuardedTx) error {
-		desks, err = stored.WithPrefix[DeskMonth](tx, table.DeskMonths, domain.NodeOwner, month)
+		desks, err = deskMonthsTable.WithPrefix(tx, domain.NodeOwner, month)
 		return err
 	}, domain.ReadReport)
 	return desks, err

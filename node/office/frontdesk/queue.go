@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -38,7 +36,7 @@ func (svc *Service) queues(tx domain.Tx) (queues []DeskQueue, err error) {
 	if err != nil {
 		return nil, err
 	}
-	open, err := stored.WithPrefix[Ticket](tx, table.OpenTickets, domain.NodeOwner, string(svc.cfg.Today()))
+	open, err := openTicketsTable.WithPrefix(tx, domain.NodeOwner, string(svc.cfg.Today()))
 	now := svc.now()
 	slices.SortStableFunc(open, func(a, b Ticket) int {
 		return cmp.Or(b.Called.Compare(a.Called), a.rank(now)-b.rank(now), a.Came.Compare(b.Came))

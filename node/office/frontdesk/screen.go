@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // An Announcement is one call, as everybody in the waiting room sees and hears it.
@@ -21,13 +21,14 @@ type Announcement struct {
 }
 
 const (
-	announcementsRow  = "announcements" // of table.Settings, the latest first
 	keptAnnouncements = 4
 )
 
+var announcementsRow = stored.Setting[[]Announcement]{ID: "announcements"} // of table.Settings, the latest first
+
 func (svc *Service) announce(tx domain.Tx, a Announcement) error {
 	var list []Announcement
-	if _, err := get(tx, table.Settings, announcementsRow, &list); err != nil {
+	if _, err := announcementsRow.Get(tx, &list); err != nil {
 		return err
 	}
 	if a.Serial = 1; len(list) > 0 {
@@ -40,7 +41,7 @@ func (svc *Service) announce(tx domain.Tx, a Announcement) error {
 		close(svc.nextCall)
 		svc.nextCall = make(chan struct{})
 	})
-	return put(tx, table.Settings, announcementsRow, slices.Insert(list[:min(len(list), keptAnnouncements-1)], 0, a))
+	return announcementsRow.Put(tx, slices.Insert(list[:min(len(list), keptAnnouncements-1)], 0, a))
 }
 
 // ListAnnouncements is Announcements for a program, which needs the permission to read the node's status.
@@ -59,7 +60,7 @@ func (svc *Service) Announcements() (list []Announcement, next <-chan struct{}, 
 	next = svc.nextCall // before the read, so that no call falls between the two
 	svc.mu.Unlock()
 	err = svc.cfg.ViewImpersonal(func(tx domain.Tx) error {
-		_, err := get(tx, table.Settings, announcementsRow, &list)
+		_, err := announcementsRow.Get(tx, &list)
 		return err
 	})
 	isOld := func(a Announcement) bool { return domain.DayOf(a.At.In(svc.cfg.Zone)) != svc.cfg.Today() }

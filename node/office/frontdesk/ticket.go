@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/registers"
 	"serasi/node/platform/access"
@@ -60,6 +61,10 @@ type Ticket struct {
 	FollowUp    bool           `json:"followUp,omitempty" doc:"It was urgent and missed its call. End it again to say what was done"`
 }
 
+var openTicketsTable = stored.Table[Ticket]{Name: table.OpenTickets}
+
+var ticketsTable = stored.Table[Ticket]{Name: table.Tickets}
+
 // Open reports whether the visit is not over yet.
 func (t Ticket) Open() bool { return t.State == Waiting || t.State == Called }
 
@@ -81,7 +86,7 @@ func (t *Ticket) enqueue(d Desk, now time.Time) {
 func loadTicket(tx domain.Tx, id TicketID) (t Ticket, err error) {
 	found := false
 	if ticketShape.MatchString(string(id)) {
-		found, err = get(tx, table.Tickets, string(id), &t)
+		found, err = ticketsTable.Get(tx, domain.NodeOwner, id, &t)
 	}
 	if err == nil && !found {
 		err = domain.NotFound.Because("there is no such queue number")
@@ -91,11 +96,11 @@ func loadTicket(tx domain.Tx, id TicketID) (t Ticket, err error) {
 
 // saveTicket keeps a copy of unsettled tickets in a table of their own, so that the queue reads no history.
 func saveTicket(tx domain.Tx, t Ticket) error {
-	if err := put(tx, table.Tickets, string(t.ID), t); err != nil {
+	if err := ticketsTable.Put(tx, domain.NodeOwner, t.ID, t); err != nil {
 		return err
 	}
 	if t.isUnsettled() {
-		return put(tx, table.OpenTickets, string(t.ID), t)
+		return openTicketsTable.Put(tx, domain.NodeOwner, t.ID, t)
 	}
 	return tx.Delete(table.OpenTickets, domain.NodeOwner, string(t.ID))
 }

@@ -93,6 +93,8 @@ type visitorRow struct {
 	EndedBy domain.UserID    `json:"endedBy,omitempty"`
 }
 
+var visitorsTable = stored.Table[visitorRow]{Name: table.Visitors}
+
 // noteText is r as a note of a case, or "" if r says nothing. Notes are Indonesian.
 func (r visitorRow) noteText() string {
 	var lines []string
@@ -123,11 +125,11 @@ func (id TicketID) owner() string { return "visitor " + string(id) }
 
 // loadVisitor returns an empty row if the person was erased.
 func loadVisitor(tx domain.Tx, id TicketID) (visitorRow, error) {
-	return stored.Row[visitorRow](tx, table.Visitors, id.owner(), id)
+	return visitorsTable.Row(tx, id.owner(), id)
 }
 
 func saveVisitor(tx domain.Tx, id TicketID, row visitorRow) error {
-	return tx.Put(table.Visitors, id.owner(), string(id), row)
+	return visitorsTable.Put(tx, id.owner(), id, row)
 }
 
 func firstKeptDay(today domain.Day) domain.Day {
@@ -140,7 +142,7 @@ func (svc *Service) Sweep(ctx context.Context) error {
 	firstKept := firstKeptDay(svc.cfg.Today())
 	var old []Ticket
 	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		old, err = rowsBetween[Ticket](tx, table.Tickets, "", string(firstKept))
+		old, err = rowsBetween(tx, ticketsTable, "", string(firstKept))
 		return err
 	})
 	if old = slices.DeleteFunc(old, Ticket.isUnsettled); err != nil || len(old) == 0 {
@@ -169,9 +171,9 @@ func (svc *Service) tableHooks() []feature.TableHooks {
 		Table: table.Visitors,
 		Label: domain.Label{ID: "Kunjungan ke loket", EN: "A visit at the counter"},
 		Sweep: svc.Sweep,
-		Search: feature.Each(table.Visitors, func(tx domain.Tx, v visitorRow, r *feature.Row) error {
+		Search: feature.Each(visitorsTable, func(tx domain.Tx, v visitorRow, r *feature.Row) error {
 			var t Ticket
-			_, err := get(tx, table.Tickets, r.ID, &t)
+			_, err := ticketsTable.Get(tx, domain.NodeOwner, r.ID, &t)
 			r.Cases, r.Links, r.Names = []domain.CaseID{v.Case, v.Earlier}, []string{string(v.Request)}, []string{v.Name}
 			r.Key, r.Number, r.Day = r.Owner, t.Number, t.Day
 			return err

@@ -117,7 +117,7 @@ func TestTheEndOfASecretVisitReachesItsCase(t *testing.T) {
 	must(w.End(w.ctx, clerk, id, frontdesk.TicketEnd{State: frontdesk.Referred, To: "Rumah aman"}))
 	w.equal(w.store.Holds(table.Notes, "Rumah aman"), "true")
 	w.is(nil, w.store.View(func(tx domain.Tx) error {
-		for _, line := range must(stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)) {
+		for _, line := range must(stored.As[domain.AuditEntry](table.Audit).Rows(tx, domain.NodeOwner)) {
 			if line.User == clerk.User && line.Case != "" {
 				t.Errorf("the clerk's own audit lines name the case: %+v", line)
 			}

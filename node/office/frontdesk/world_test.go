@@ -17,6 +17,7 @@ import (
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 var (
@@ -72,8 +73,8 @@ func newWorld(t *testing.T) *world {
 			return nil
 		},
 	}))
-	w.taskIndex = tasklist.Over(w.cases)
-	w.store.Wrote = w.taskIndex.Wrote
+	w.taskIndex = tasktest.IndexOver(w.cases)
+	w.store.KeepHistory()
 	w.Service = must(frontdesk.New(frontdesk.Config{Base: base, Cases: w.cases, Requests: &w.requests}))
 	for _, a := range []domain.Actor{clerk, worker, supervisor, head} {
 		w.is(nil, w.store.Update(w.ctx, func(tx domain.Tx) error {
@@ -81,7 +82,7 @@ func newWorld(t *testing.T) *world {
 		}))
 	}
 	w.is(nil, w.store.Update(w.ctx, func(tx domain.Tx) error { // as the first account of a balai does
-		return tx.Put(table.Settings, domain.NodeOwner, access.OneUnitRow, map[string]time.Time{"since": w.now})
+		return tx.Put(table.Settings, domain.NodeOwner, access.OneUnitRow.ID, map[string]time.Time{"since": w.now})
 	}))
 	return w
 }

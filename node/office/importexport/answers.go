@@ -4,7 +4,7 @@ import "serasi/node/platform/feature"
 
 // Hooks implements feature.Feature.
 func (svc *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks(), Run: svc.Run}
+	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks(), Run: svc.Run, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.

@@ -6,7 +6,7 @@ import (
 
 	"serasi/node/cases/caseload/casenumbers"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport/rowmatch"
 	"serasi/node/platform/access"
@@ -34,7 +34,7 @@ func (svc *Service) uploaderOf(tx domain.Tx, u Upload) (by domain.Actor, err err
 	by = u.Worker.Actor()
 	u.By = cmp.Or(u.By, by.User)
 	if by.User != u.By {
-		user, err := stored.Row[domain.User](tx, table.Users, domain.NodeOwner, u.By)
+		user, err := domain.UsersTable.Row(tx, domain.NodeOwner, u.By)
 		if err != nil {
 			return by, err
 		}
@@ -80,6 +80,7 @@ func (svc *Service) compare(tx domain.Tx, reader *tableReader, rows []ImportRow)
 	c.cases = &knownCases{
 		zone: svc.cfg.Zone, authorizer: svc.cfg.Authorizer, uploader: uploader, matters: rowmatch.Concerning(c.rows),
 		all: map[domain.CaseID]knownCase{}, own: map[domain.CaseID]bool{}, changed: true,
+		follower: rowcache.Follower{Owners: table.Cases},
 	}
 	if err := c.catchUp(tx); err != nil {
 		return nil, err

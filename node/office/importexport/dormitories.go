@@ -7,8 +7,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A RowDormitory is the house in which the person of a row gets a bed.
@@ -31,7 +29,7 @@ var (
 func bareDormitoryName(s string) string { return foldKey(houseTitle.ReplaceAllString(s, "")) }
 
 func (d *dryRun) loadDormitories(tx domain.Tx) error {
-	all, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
+	all, err := care.HousesTable.Rows(tx, domain.NodeOwner)
 	d.houses = map[string][]*dormitoryWithRoom{}
 	for _, h := range all {
 		vacant, err := caseload.VacantBeds(tx, h)

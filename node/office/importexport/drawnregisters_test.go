@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport"
 )
@@ -116,7 +115,7 @@ func (d *drawnRegister) csv() string {
 func (d *drawnRegister) casesByTag() map[string][]domain.Case {
 	var all []domain.Case
 	d.must(d.db.View(func(tx domain.Tx) error {
-		return stored.All(tx, table.Cases, func(_, _ string, c domain.Case) error {
+		return domain.CasesTable.All(tx, func(_, _ string, c domain.Case) error {
 			all = append(all, c)
 			return nil
 		})

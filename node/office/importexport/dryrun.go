@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
@@ -132,11 +131,11 @@ func (u *Upload) count(r ImportRow, n int) {
 func (d *dryRun) loadExisting(tx domain.Tx, rows []ImportRow) error {
 	switch d.reader.Kind {
 	case OfPartners:
-		return noteKeys(d, tx, table.Partners, "", func(p partner.Partner) []string { return []string{foldKey(p.Name)} })
+		return noteKeys(d, tx, partner.PartnersTable, "", func(p partner.Partner) []string { return []string{foldKey(p.Name)} })
 	case OfStaff:
-		return noteKeys(d, tx, table.Staff, "", func(s registers.Staff) []string { return []string{foldKey(s.Name)} })
+		return noteKeys(d, tx, registers.StaffTable, "", func(s registers.Staff) []string { return []string{foldKey(s.Name)} })
 	case OfHouses:
-		return noteKeys(d, tx, table.Houses, "", bedKeys)
+		return noteKeys(d, tx, care.HousesTable, "", bedKeys)
 	case OfPlans, OfDocuments, OfProgrammes:
 		for _, r := range rows {
 			for _, key := range d.reader.read(r).caseKeys() {
@@ -156,8 +155,8 @@ func (d *dryRun) loadExisting(tx domain.Tx, rows []ImportRow) error {
 }
 
 // noteKeys notes the double keys of the rows of a case, or of the node.
-func noteKeys[T any](d *dryRun, tx domain.Tx, t table.Name, of domain.CaseID, keys func(T) []string) error {
-	all, err := stored.Rows[T](tx, t, cmp.Or(of, domain.NodeOwner))
+func noteKeys[T any](d *dryRun, tx domain.Tx, t stored.Table[T], of domain.CaseID, keys func(T) []string) error {
+	all, err := t.Rows(tx, cmp.Or(of, domain.NodeOwner))
 	for _, one := range all {
 		for _, key := range keys(one) {
 			d.here[key] = true
@@ -181,7 +180,7 @@ func (d *dryRun) loadCases(tx domain.Tx) error {
 	if d.reader.Kind == OfProgrammes {
 		states = append(states, domain.OnOffer, domain.Closed)
 	}
-	return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	return domain.CasesTable.ScanAll(tx, func(_, _ string, decode func(*domain.Case) error) (bool, error) {
 		var c domain.Case
 		if err := decode(&c); err != nil || !slices.Contains(states, c.State) {
 			return true, err
@@ -310,10 +309,10 @@ func (d *dryRun) findCase(tx domain.Tx, r *rowReader) (domain.CaseID, error) {
 		return c.ID, err
 	}
 	keysOf := func(x domain.Document) []string { return []string{string(c.ID) + x.Digest} }
-	if err := noteKeys(d, tx, table.Documents, c.ID, keysOf); err != nil {
+	if err := noteKeys(d, tx, domain.DocumentsTable, c.ID, keysOf); err != nil {
 		return c.ID, err
 	}
-	return c.ID, noteKeys(d, tx, table.Plans, c.ID, func(p care.Record[care.Plan]) (keys []string) {
+	return c.ID, noteKeys(d, tx, care.PlansTable, c.ID, func(p care.Record[care.Plan]) (keys []string) {
 		for _, g := range p.Data.Goals {
 			keys = append(keys, goalKey(c.ID, g))
 		}

@@ -7,24 +7,14 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/office/importexport/rowmatch"
 )
 
-const doublesReportedRow = "import doubles reported"
-
-// reportEarlierDoubles looks once for the open cases that imports of 0.7 and earlier have doubled.
-func (svc *Service) reportEarlierDoubles(ctx context.Context) error {
-	var isDone bool
-	var cases []rowmatch.Case
-	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, doublesReportedRow, &isDone); err != nil || isDone {
-			return err
-		}
-		cases, err = svc.casesInCare(ctx, tx)
-		return err
-	})
-	if err != nil || isDone {
+// ReportEarlierDoubles looks for the open cases that imports of 0.7 and earlier have doubled.
+func (svc *Service) ReportEarlierDoubles(ctx context.Context) error {
+	cases, err := stored.In(svc.cfg.Store.View, func(tx domain.Tx) ([]rowmatch.Case, error) { return svc.casesInCare(ctx, tx) })
+	if err != nil {
 		return err
 	}
 	for pairs := range slices.Chunk(rowmatch.Doubles(cases), batch) {
@@ -40,13 +30,11 @@ func (svc *Service) reportEarlierDoubles(ctx context.Context) error {
 			return err
 		}
 	}
-	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		return tx.Put(table.Settings, domain.NodeOwner, doublesReportedRow, true)
-	})
+	return nil
 }
 
 func (svc *Service) casesInCare(ctx context.Context, tx domain.Tx) (cases []rowmatch.Case, err error) {
-	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err = domain.CasesTable.ScanAll(tx, func(_, _ string, decode func(*domain.Case) error) (bool, error) {
 		var c domain.Case
 		if decode(&c) != nil || !c.InCare() { // doctor tells of damage
 			return true, ctx.Err()

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/input/photo"
 	"serasi/node/office/importexport/sheet"
@@ -132,7 +133,7 @@ func (svc *Service) putFiles(ctx context.Context, id ImportID, z *zippedFolder, 
 func (svc *Service) putFile(ctx context.Context, id ImportID, row int, content []byte) error {
 	for at := 0; at < len(content); at += pieceSize {
 		if err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-			return tx.Put(table.ImportRows, string(id), pieceID(row, at), content[at:min(at+pieceSize, len(content))])
+			return importPiecesTable.Put(tx, id, pieceID(row, at), content[at:min(at+pieceSize, len(content))])
 		}); err != nil {
 			return fmt.Errorf("keep the file of row %d: %w", row, err)
 		}
@@ -140,12 +141,14 @@ func (svc *Service) putFile(ctx context.Context, id ImportID, row int, content [
 	return nil
 }
 
+var importPiecesTable = stored.Table[[]byte]{Name: table.ImportRows}
+
 func (svc *Service) fileOf(r *rowReader) ([]byte, error) {
 	content := make([]byte, 0, r.row.File.Size)
 	err := svc.cfg.Store.View(func(tx domain.Tx) error {
 		for at := 0; at < r.row.File.Size; at += pieceSize {
 			var piece []byte
-			if found, err := tx.Get(table.ImportRows, string(r.ID), pieceID(r.row.No, at), &piece); err != nil {
+			if found, err := importPiecesTable.Get(tx, r.ID, pieceID(r.row.No, at), &piece); err != nil {
 				return err
 			} else if !found {
 				return sheet.Explain(&sheet.Refusal{Cause: sheet.Broken})

@@ -29,7 +29,6 @@ func (svc *Service) tableHooks() []feature.TableHooks {
 		Table:  table.ImportRows,
 		Label:  domain.Label{ID: "Tabel yang diunggah, baris", EN: "An uploaded table, row"},
 		Sweep:  svc.sweep,
-		Mend:   svc.reportEarlierDoubles,
 		Search: svc.searchRows,
 		Erase:  eraseWith(svc.eraseRow),
 	}, {
@@ -78,7 +77,7 @@ func (svc *Service) eraseRow(tx domain.Tx, erased feature.Who, found feature.Row
 		return nil
 	}
 	var r ImportRow
-	if there, failed := tx.Get(table.ImportRows, found.Owner, found.ID, &r); err != nil || !there {
+	if there, failed := importRowsTable.Get(tx, found.Owner, found.ID, &r); err != nil || !there {
 		return errors.Join(err, failed)
 	}
 	u.redactLabels(erased)

@@ -30,7 +30,7 @@ func importAndHide(t *testing.T, rows string) (uploader importer, granted domain
 
 func (w *world) urgentDoubleTasks(id domain.CaseID) (n int) {
 	w.must(w.db.View(func(tx domain.Tx) error {
-		tasks, err := stored.Rows[care.Record[care.Task]](tx, table.Tasks, id)
+		tasks, err := care.TasksTable.Rows(tx, id)
 		for _, task := range tasks {
 			if caseload.AsksAboutOrdinaryDouble(task.Data.What) {
 				n++
@@ -130,7 +130,7 @@ func TestTheRowThatOpenedACaseInRelease11StaysKnown(t *testing.T) {
 	i, _, hidden := importAndHide(t, darsihResident)
 	remembered := map[string]rowmatch.Identity{}
 	i.must(i.db.View(func(tx domain.Tx) error {
-		return stored.Each(tx, table.RegisterRows, hidden.ID, "", func(id string, row rowmatch.Identity) error {
+		return stored.As[rowmatch.Identity](table.RegisterRows).Each(tx, hidden.ID, "", func(id string, row rowmatch.Identity) error {
 			remembered[id] = row
 			return nil
 		})

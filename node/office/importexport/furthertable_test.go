@@ -7,6 +7,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport"
 )
@@ -28,7 +29,8 @@ func TestADeclaredTableIsInBothArchives(t *testing.T) {
 	c, _, _, err := w.cases.Open(t.Context(), worker, domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Unit: "anak"})
 	w.must(err)
 	w.must(w.db.Update(t.Context(), func(tx domain.Tx) error {
-		_, err := caseload.SaveRecord(w.cases, tx, worker.User, table.Inquiries, care.Record[loan]{Case: c.ID, Data: loan{"Atlas"}})
+		loans := stored.As[care.Record[loan]](table.Inquiries)
+		_, err := caseload.SaveRecord(w.cases, tx, worker.User, loans, care.Record[loan]{Case: c.ID, Data: loan{"Atlas"}})
 		return err
 	}))
 	for _, kind := range []string{importexport.WholeCase, importexport.SubjectCopy} {

@@ -93,7 +93,7 @@ func (r *rowReader) remember(tx domain.Tx, of domain.CaseID) error {
 	}
 	id := r.identity()
 	id.WhileOrdinary = !c.NeedsGrant()
-	known, err := stored.Rows[rowmatch.Identity](tx, table.RegisterRows, of)
+	known, err := registerRowsTable.Rows(tx, of)
 	isKnown := slices.ContainsFunc(known, func(have rowmatch.Identity) bool {
 		if id.HasIdentifier() {
 			have.Cells = id.Cells
@@ -104,12 +104,14 @@ func (r *rowReader) remember(tx domain.Tx, of domain.CaseID) error {
 	if err != nil || isKnown {
 		return err
 	}
-	return tx.Put(table.RegisterRows, string(of), rememberedID(r.ID, r.row.No), id)
+	return registerRowsTable.Put(tx, of, rememberedID(r.ID, r.row.No), id)
 }
+
+var registerRowsTable = stored.Table[rowmatch.Identity]{Name: table.RegisterRows}
 
 // forgetRow takes back a wrong answer about whose a row is, together with its import.
 func forgetRow(tx domain.Tx, id ImportID, r ImportRow) error {
-	found, err := tx.Get(table.RegisterRows, string(r.For), rememberedID(id, r.No), new(rowmatch.Identity))
+	found, err := registerRowsTable.Get(tx, r.For, rememberedID(id, r.No), new(rowmatch.Identity))
 	if !found {
 		return err
 	}

@@ -7,6 +7,8 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport/sheet"
 )
 
@@ -78,6 +80,8 @@ type Upload struct {
 	Leads    []domain.Colleague `json:"leads,omitempty" doc:"Who could lead a case at the dry run"`
 	Forecast ImportForecast     `json:"forecast,omitzero" required:"false"`
 }
+
+var importsTable = stored.Table[Upload]{Name: table.Imports}
 
 // Holds returns which of ImportKinds u is.
 func (u Upload) Holds() string { return cmp.Or(u.Kind, OfPeople) }
@@ -291,6 +295,8 @@ type ImportRow struct {
 	Ungranted bool `json:"ungranted,omitempty" doc:"The uploader lacks its grant. It counts as imported, whether or not its case was new"`
 	Settled   bool `json:"settled,omitempty" doc:"The run has held the row, and has done all that follows from it"`
 }
+
+var importRowsTable = stored.Table[ImportRow]{Name: table.ImportRows}
 
 func (r ImportRow) kindAt(column int) sheet.Kind { return sheet.Kinds(r.Kinds).At(column) }
 

@@ -22,10 +22,11 @@ type knownCases struct {
 	uploader   domain.Actor
 	matters    func(*rowmatch.Case) bool
 
-	moment  rowcache.Moment
-	all     map[domain.CaseID]knownCase
-	own     map[domain.CaseID]bool // opened by this import since the first reading; their rows stand for them
-	changed bool
+	follower rowcache.Follower
+	all      map[domain.CaseID]knownCase
+	own      map[domain.CaseID]bool // opened by this import since the first reading; their rows stand for them
+	changed  bool
+	related  []domain.CaseID // of the cases that were just read; they are wanted too
 }
 
 type knownCase struct {
@@ -34,43 +35,48 @@ type knownCase struct {
 	ordinaryRows []rowmatch.Identity // only of a hidden case
 }
 
-// catchUp reads all cases once, and afterwards those that were written.
-func (k *knownCases) catchUp(tx domain.Tx) error {
-	written, isComplete := map[domain.CaseID]bool{}, true
-	for _, t := range []table.Name{table.Cases, table.Persons, table.Decisions} {
-		isComplete = k.moment.Written(tx, t, func(owner, _ string) { written[domain.CaseID(owner)] = true }) && isComplete
+// catchUp reads all cases once, and afterwards those whose rows have changed.
+func (k *knownCases) catchUp(tx domain.Tx) (err error) {
+	stale, all := k.follower.Stale(tx, time.Time{})
+	ids := map[domain.CaseID]bool{}
+	for _, key := range stale {
+		ids[domain.CaseID(key.Owner)] = true
 	}
-	k.moment = rowcache.MomentOf(tx)
-	if !isComplete {
+	if all {
 		for id := range k.all {
-			written[id] = true
+			ids[id] = true
 		}
-		err := tx.All(table.Cases, func(owner, _ string, _ func(any) error) (bool, error) {
-			written[domain.CaseID(owner)] = true
+		err = stored.AllIDs(tx, table.Cases, func(owner, _ string) (bool, error) {
+			ids[domain.CaseID(owner)] = true
 			return true, nil
 		})
-		if err != nil {
-			return err
+	}
+	tracker := rowcache.Track(tx)
+	for id := range ids {
+		if err == nil {
+			err = k.read(tracker, id, false)
 		}
 	}
-	for id := range written {
-		if err := k.read(tx, id, false); err != nil {
-			return err
-		}
+	if err != nil {
+		k.follower.Reset()
+		return err
 	}
-	return nil
+	return k.include(tx)
 }
 
-// read takes in a case with the other cases of its person, if it matters or is wanted anyway.
-func (k *knownCases) read(tx domain.Tx, id domain.CaseID, isWanted bool) error {
+// read takes in a case if it matters or is wanted anyway.
+func (k *knownCases) read(tx *rowcache.Tracker, id domain.CaseID, isWanted bool) error {
 	_, isKept := k.all[id]
 	if k.own[id] {
 		return nil
 	}
-	c, err := domain.CaseOf(tx, id)
-	if err == nil {
-		err = k.keep(tx, c, isWanted || isKept)
-	}
+	err := k.follower.Derive(tx, rowcache.Key{Owner: string(id)}, func() error {
+		c, err := domain.CaseOf(tx, id)
+		if err != nil {
+			return err
+		}
+		return k.keep(tx, c, isWanted || isKept)
+	})
 	if errors.Is(err, domain.NotFound) || errors.Is(err, rowcache.ErrDamaged) { // doctor tells of damage
 		delete(k.all, id)
 		k.changed = k.changed || isKept
@@ -108,18 +114,23 @@ func (k *knownCases) keep(tx domain.Tx, c domain.Case, isWanted bool) error {
 		related = slices.DeleteFunc(related, func(other domain.Case) bool { return !other.NeedsGrant() })
 	}
 	for _, other := range related {
-		if err := k.include(tx, other.ID); err != nil {
-			return err
-		}
+		k.related = append(k.related, other.ID)
 	}
 	return nil
 }
 
-func (k *knownCases) include(tx domain.Tx, id domain.CaseID) error {
-	if _, isKept := k.all[id]; isKept {
-		return nil
+// include takes in cases whether or not they matter, and the other cases of all people who are kept.
+func (k *knownCases) include(tx domain.Tx, ids ...domain.CaseID) error {
+	tracker := rowcache.Track(tx)
+	for k.related = append(k.related, ids...); len(k.related) > 0; k.related = k.related[1:] {
+		if _, isKept := k.all[k.related[0]]; isKept {
+			continue
+		}
+		if err := k.read(tracker, k.related[0], true); err != nil {
+			return err
+		}
 	}
-	return k.read(tx, id, true)
+	return nil
 }
 
 func firstPerson(related []domain.Case) domain.PersonID {
@@ -167,7 +178,7 @@ func describeCase(tx domain.Tx, c domain.Case, zone *time.Location) (rowmatch.Ca
 			func(number rowmatch.Digest) bool { return number == "" })
 		former = ""
 	}
-	d.Rows, err = stored.Rows[rowmatch.Identity](tx, table.RegisterRows, c.ID)
+	d.Rows, err = registerRowsTable.Rows(tx, c.ID)
 	if len(d.Rows) == 0 && !d.Imported.IsZero() { // by 0.7 or earlier, or by another balai
 		row := d.FirstRow
 		row.Number = former

@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport/rowmatch"
 )
 
@@ -125,7 +123,7 @@ func (c AnswerChoice) row() (no int, isRow bool) {
 func (svc *Service) readableRows(tx domain.Tx, by domain.Actor, u Upload, numbers []int) (map[int]ImportRow, error) {
 	var rows []ImportRow
 	for _, no := range numbers {
-		r, err := stored.Row[ImportRow](tx, table.ImportRows, u.ID, rowID(no))
+		r, err := importRowsTable.Row(tx, u.ID, rowID(no))
 		if err != nil {
 			return nil, err
 		}

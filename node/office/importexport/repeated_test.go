@@ -18,7 +18,6 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport"
 	"serasi/node/platform/access"
-	"serasi/node/platform/feature"
 )
 
 // newPilot is a balai with the real search index, whose head has all grants, and whose supervisor has none.
@@ -95,7 +94,7 @@ func (w *world) written() [3]int {
 func (w *world) textOf(id domain.CaseID, tables ...table.Name) (text string) {
 	for _, t := range tables {
 		w.must(w.db.View(func(tx domain.Tx) error {
-			rows, err := stored.Rows[any](tx, t, id)
+			rows, err := stored.As[any](t).Rows(tx, id)
 			text += fmt.Sprint(rows)
 			return err
 		}))
@@ -166,7 +165,7 @@ func TestANodeThatIsBehindStartsNoImportOfPeople(t *testing.T) {
 	u := importer{w, granted}.check(pilotRegister)
 	behind := restorestate.Behind{Peers: map[domain.BalaiCode]time.Time{"KRT": {}}}
 	w.must(w.db.Update(t.Context(), func(tx domain.Tx) error {
-		return tx.Put(table.Settings, domain.NodeOwner, restorestate.BehindRow, behind)
+		return tx.Put(table.Settings, domain.NodeOwner, restorestate.BehindRow.ID, behind)
 	}))
 	if _, err := w.desk.Start(t.Context(), granted, u.ID, u.Version, importexport.RunChoice{}); !isKind(err, domain.Conflict) {
 		t.Errorf("the start: %v", err)
@@ -347,7 +346,7 @@ func TestCasesOfAnEarlierReleaseAreKnownAndTheirDoublesReported(t *testing.T) {
 	w.now = w.now.AddDate(0, 2, 0)
 	w.equal("unchanged rows", i.check(file).Unchanged, 4)
 	doubles := []domain.Case{w.enterAsBefore(u, lines[1]), w.enterAsBefore(u, lines[2])}
-	w.must(feature.TableHooksOf(w.desk).Mend(t.Context()))
+	w.must(w.desk.ReportEarlierDoubles(t.Context()))
 	w.equal("tasks", w.count(table.Tasks), 2)
 	for n, double := range doubles {
 		shown, err := w.cases.Doubles(t.Context(), granted, first[n+1].ID)

@@ -8,8 +8,6 @@ import (
 	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport/rowmatch"
 	"serasi/node/platform/access"
 )
@@ -226,7 +224,7 @@ func caseOfKnown(tx domain.Tx, id ImportID, r ImportRow) (domain.CaseID, error) 
 	if r.For != "" || first == 0 {
 		return r.For, nil
 	}
-	row, err := stored.Row[ImportRow](tx, table.ImportRows, id, rowID(first))
+	row, err := importRowsTable.Row(tx, id, rowID(first))
 	if row.State != RowOpened {
 		return "", err
 	}

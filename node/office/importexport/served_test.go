@@ -8,7 +8,6 @@ import (
 	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport"
 )
@@ -139,7 +138,7 @@ func (w *world) importAsBefore(file string) (ids []domain.CaseID) {
 	for _, r := range w.rows(w.start(w.answer(u, "served", "no"), importexport.RunChoice{}), "") {
 		var steps []domain.HistoryEntry
 		w.must(w.db.View(func(tx domain.Tx) (err error) {
-			steps, err = stored.Rows[domain.HistoryEntry](tx, table.Steps, r.Case)
+			steps, err = domain.StepsTable.Rows(tx, r.Case)
 			return err
 		}))
 		w.put(table.Steps, r.Case, steps[0].ID, steps[0])

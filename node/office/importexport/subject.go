@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -52,7 +50,7 @@ func (svc *Service) releaseArchive(tx domain.Tx, by domain.Actor, id domain.Case
 // copyAsked reports whether an open request of the case asks for a copy of the
 // data (UU 27/2022 art. 7).
 func copyAsked(tx domain.Tx, id domain.CaseID) (asked bool, err error) {
-	all, err := stored.Rows[privacy.SubjectRequest](tx, table.Requests, id)
+	all, err := privacy.RequestsTable.Rows(tx, id)
 	return slices.ContainsFunc(all, func(r privacy.SubjectRequest) bool {
 		return r.Kind == privacy.AskCopy && r.Done.IsZero()
 	}), err

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // A WordMeaning is a word of a table that is in none of the program's lists, and what the balai means by it.
@@ -20,10 +20,11 @@ type WordMeaning struct {
 func (w WordMeaning) key() string { return w.List + " " + foldKey(w.Word) }
 
 const (
-	taughtRow   = "import words"
 	maxTaught   = 2000 // headings, and words
 	maxUnlisted = 20   // words that one dry run asks about
 )
+
+var taughtRow = stored.Setting[taughtWords]{ID: "import words"}
 
 // taughtWords are what the people of this balai have matched by hand.
 type taughtWords struct {
@@ -34,7 +35,7 @@ type taughtWords struct {
 
 func loadTaught(tx domain.Tx) (taughtWords, error) {
 	t := taughtWords{Headings: map[string]Target{}, Codes: map[string]string{}}
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, taughtRow, &t); err != nil {
+	if _, err := taughtRow.Get(tx, &t); err != nil {
 		return t, fmt.Errorf("read the words taught for imports: %w", err)
 	}
 	return t, nil
@@ -63,7 +64,7 @@ func learnMapping(tx domain.Tx, u Upload, had []Target, words []WordMeaning) err
 			t.Codes[w.key()] = w.Code
 		}
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, taughtRow, t)
+	return taughtRow.Put(tx, t)
 }
 
 // wordTally counts the unlisted words of a dry run.

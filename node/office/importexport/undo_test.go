@@ -7,7 +7,6 @@ import (
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport"
 )
@@ -38,7 +37,7 @@ func TestUndoLeavesEditedDormitoriesAndBeds(t *testing.T) {
 	u := w.start(w.uploadOf(importexport.OfHouses, "Wisma;Kamar;Kapasitas\nMelati;1;2\nMelati;2;2\nMawar;1;1\nBaru;1;\n"), importexport.RunChoice{})
 	var dormitories []care.Dormitory
 	w.must(w.db.View(func(tx domain.Tx) (err error) {
-		dormitories, err = stored.Rows[care.Dormitory](tx, table.Houses, "")
+		dormitories, err = care.HousesTable.Rows(tx, "")
 		return err
 	}))
 	for _, h := range dormitories {

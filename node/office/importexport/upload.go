@@ -28,7 +28,7 @@ func (svc *Service) load(tx domain.Tx, id ImportID) (Upload, error) {
 	if !domain.IsID(string(id)) {
 		return u, domain.NotFound.Because("there is no such import")
 	}
-	found, err := tx.Get(table.Imports, domain.NodeOwner, string(id), &u)
+	found, err := importsTable.Get(tx, domain.NodeOwner, id, &u)
 	switch {
 	case err != nil:
 		return u, fmt.Errorf("read an import: %w", err)
@@ -41,14 +41,14 @@ func (svc *Service) load(tx domain.Tx, id ImportID) (Upload, error) {
 func (svc *Service) save(tx domain.Tx, u *Upload) error {
 	u.Version++
 	u.Changed = svc.now()
-	return tx.Put(table.Imports, domain.NodeOwner, string(u.ID), u)
+	return importsTable.Put(tx, domain.NodeOwner, u.ID, *u)
 }
 
 // rowID sorts as the rows stand in the file.
 func rowID(no int) string { return fmt.Sprintf("%08d", no) }
 
 func putRow(tx domain.Tx, id ImportID, r ImportRow) error {
-	return tx.Put(table.ImportRows, string(id), rowID(r.No), r)
+	return importRowsTable.Put(tx, id, rowID(r.No), r)
 }
 
 // Upload takes in a table of one of ImportKinds, of at most MaxFile bytes. Its rows are
@@ -191,12 +191,12 @@ func (svc *Service) sweep(ctx context.Context) error {
 		for _, seen := range all {
 			var u Upload
 			id := string(seen.ID)
-			found, err := tx.Get(table.Imports, domain.NodeOwner, id, &u)
+			found, err := importsTable.Get(tx, domain.NodeOwner, id, &u)
 			switch {
 			case err != nil || !found:
 			case ahead(u): // by a clock that was ahead: its time begins now
 				u.Changed = now
-				err = tx.Put(table.Imports, domain.NodeOwner, id, u)
+				err = importsTable.Put(tx, domain.NodeOwner, id, u)
 			case expired(u) && checkErasable(tx, u.ID) == nil: // a damaged one waits, and holds up no other
 				old, err = append(old, id), tx.Delete(table.Imports, domain.NodeOwner, id)
 			}
@@ -213,7 +213,7 @@ func (svc *Service) sweep(ctx context.Context) error {
 }
 
 func (svc *Service) allUploads(tx domain.Tx) (out []Upload, err error) {
-	out, err = stored.Rows[Upload](tx, table.Imports, domain.NodeOwner)
+	out, err = importsTable.Rows(tx, domain.NodeOwner)
 	slices.SortFunc(out, func(a, b Upload) int { return b.At.Compare(a.At) })
 	return out, err
 }

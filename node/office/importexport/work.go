@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/loop"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/programme"
@@ -81,7 +79,7 @@ func (svc *Service) rows(tx domain.Tx, id ImportID, from, n int, f func(ImportRo
 func appendRows(out []ImportRow, tx domain.Tx, id ImportID, from, n int, f func(ImportRow) bool) (_ []ImportRow, next int, err error) {
 	var r ImportRow
 	var cells []string // decoding would grow a list for each row, and leave it too long
-	err = tx.Each(table.ImportRows, string(id), rowID(from), func(at string, decode func(any) error) (bool, error) {
+	err = importRowsTable.Scan(tx, id, rowID(from), func(at string, decode func(*ImportRow) error) (bool, error) {
 		if strings.HasPrefix(at, piecePrefix) {
 			return false, nil
 		}
@@ -340,7 +338,7 @@ func withKeptFirstRow(tx domain.Tx, id ImportID, r ImportRow, rows []ImportRow) 
 	if r.FirstRow == 0 || r.State != RowUndone {
 		return rows, nil
 	}
-	first, err := stored.Row[ImportRow](tx, table.ImportRows, id, rowID(r.FirstRow))
+	first, err := importRowsTable.Row(tx, id, rowID(r.FirstRow))
 	if first.Ungranted && first.Why != "" {
 		first.State, first.Case, first.For = RowKept, first.For, ""
 	}
@@ -355,7 +353,7 @@ func partnersInUse(tx domain.Tx) (map[domain.BalaiCode]bool, error) {
 	if err != nil {
 		return nil, err
 	}
-	proposals, err := stored.Rows[programme.Batch](tx, table.Proposals, domain.NodeOwner)
+	proposals, err := programme.ProposalsTable.Rows(tx, domain.NodeOwner)
 	for _, p := range proposals {
 		inUse[p.Partner] = true
 	}

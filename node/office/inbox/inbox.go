@@ -17,6 +17,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/office/publicrequest"
 	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
@@ -55,7 +56,7 @@ const (
 
 // An Item is one thing in a box. The Kind of its task is the next step here, if there is one.
 type Item struct {
-	tasklist.TaskItem
+	todo.TaskItem
 	Type    string        `json:"type" doc:"request, complaint, referral, handoff, question, letter or prepared"`
 	ID      string        `json:"id,omitempty" doc:"For the calls of its type; a complaint from the public page is a request"`
 	Channel string        `json:"door"`
@@ -265,5 +266,5 @@ func (it Item) sortKey() paging.Key {
 	if it.State == Ended {
 		return paging.By.First(false).Newest(cmp.Or(it.Closed, it.Since)).Text(it.ID)
 	}
-	return paging.By.First(true).First(it.State == Waiting).First(!it.behind).Text(it.Place()).Text(it.ID)
+	return paging.By.First(true).First(it.State == Waiting).First(!it.behind).Text(tasklist.Place(it.TaskItem)).Text(it.ID)
 }

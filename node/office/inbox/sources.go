@@ -9,6 +9,7 @@ import (
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/office/publicrequest"
 	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
@@ -83,7 +84,7 @@ func (r *reading) ofRequest(q publicrequest.PublicRequest) Item {
 
 // OfRequest is a request, or a complaint from the public page, as the inbox shows it.
 func OfRequest(q publicrequest.PublicRequest, zone *time.Location) Item {
-	it := Item{TaskItem: tasklist.OfRequest(q.Card), Type: "request", ID: string(q.ID), Channel: Home, State: Waiting, Status: q.State}
+	it := Item{TaskItem: publicrequest.TaskOf(q.Card), Type: "request", ID: string(q.ID), Channel: Home, State: Waiting, Status: q.State}
 	it.Name, it.Number, it.Words, it.Version = q.Said.PersonName(), q.Number, shortened(q.Said.Need), q.Version
 	it.Party, it.Topic, it.Balai, it.behind = q.Said.Place, q.Said.Topic, cmp.Or(q.To, q.From), q.Crowded && q.From == ""
 	if q.AskersNumber != q.Number {
@@ -121,13 +122,13 @@ func (r *reading) referrals(ctx context.Context) ([]Item, error) {
 
 func (r *reading) ofReferral(in partnerintake.InboundReferral) Item {
 	it := Item{Type: "referral", ID: string(in.ID), Channel: Partner, State: Ended, Party: in.PartnerName, Sex: in.Sex}
-	it.TaskItem = tasklist.TaskItem{Name: in.Name, Number: in.Number, Path: "/kiriman/" + it.ID, Since: in.Sent}
+	it.TaskItem = todo.TaskItem{Name: in.Name, Number: in.Number, Path: "/kiriman/" + it.ID, Since: in.Sent}
 	it.Age = domain.Card{}.Known(domain.Person{Claims: in.Claims()}, r.now).Age
 	if it.Status, _ = in.Stage(); in.Answer != nil {
 		it.Closed = in.Answer.At
 	}
 	if in.Owed != "" {
-		it.State, it.Kind, it.Due = Waiting, tasklist.OwedToPartner+in.Owed, in.Due
+		it.State, it.Kind, it.Due = Waiting, partnerintake.OwedToPartner+in.Owed, in.Due
 	}
 	if in.Owed == partnerintake.OwesAnswer {
 		if it.Urgency = urgent(in.Urgency); len(in.Confidentiality) == 0 { // others may look at the same screen
@@ -197,7 +198,7 @@ func (r *reading) questions(ctx context.Context) (all []Item, err error) {
 
 func ofQuestion(q directory.HeardInquiry) Item {
 	it := Item{Type: "question", ID: q.ID, Channel: Balai, State: Waiting, Sex: q.Question.Sex}
-	it.TaskItem = tasklist.TaskItem{
+	it.TaskItem = todo.TaskItem{
 		Balai: q.From, Age: q.Question.AgeBand, NeedsBed: q.Question.Residential, Path: "/pertanyaan/" + q.ID, Since: q.At,
 	}
 	switch {
@@ -206,7 +207,7 @@ func ofQuestion(q directory.HeardInquiry) Item {
 	case !q.Waits():
 		it.State, it.Status, it.Closed = Ended, "over", q.Over
 	default:
-		it.Kind, it.Urgency = tasklist.ToAnswerAround, urgent(q.Question.Urgency)
+		it.Kind, it.Urgency = directory.ToAnswerAround, urgent(q.Question.Urgency)
 	}
 	return it
 }
@@ -220,9 +221,9 @@ func (r *reading) complaints(ctx context.Context) ([]Item, error) {
 // ofComplaint leaves out the words, which may be about a colleague: the audit trail names whoever opens them.
 func ofComplaint(c registers.Complaint) Item {
 	it := Item{Type: "complaint", ID: c.ID, Channel: Complaints, State: Ended, Way: c.Way, Topic: c.Topic, Closed: c.Answered}
-	it.TaskItem = tasklist.TaskItem{Number: c.ID, Path: "/pengaduan/" + c.ID, Since: c.At}
+	it.TaskItem = todo.TaskItem{Number: c.ID, Path: "/pengaduan/" + c.ID, Since: c.At}
 	if c.Answered.IsZero() {
-		it.State, it.Kind = Waiting, tasklist.ToHear
+		it.State, it.Kind = Waiting, registers.ToHear
 	}
 	return it
 }
@@ -231,7 +232,7 @@ func (r *reading) prepared(ctx context.Context) (all []Item, err error) {
 	list, err := r.Handoffs.Preparations(ctx, r.by)
 	for _, p := range list {
 		it := Item{Type: "prepared", ID: p.ID, Channel: Prepared, State: Waiting, Status: p.State, Party: p.Name}
-		it.TaskItem = tasklist.TaskItem{
+		it.TaskItem = todo.TaskItem{
 			Balai: p.To, Words: p.Partner, Handoff: p.What.Handoff, Path: "/rujukan/disiapkan/" + p.ID, Since: p.Changed,
 		}
 		all = append(all, it)
@@ -250,7 +251,7 @@ func (r *reading) letters(ctx context.Context) ([]Item, error) {
 
 func (r *reading) ofLetter(o referral.PartnerReferral) Item {
 	it := Item{Type: "letter", ID: string(o.ID), Channel: Partner, State: Waiting, Status: o.State, Party: o.Name}
-	it.TaskItem = tasklist.TaskItem{Name: o.Initials, Number: o.Number, Path: "/rujukan/luar/" + it.ID, Since: o.At}
+	it.TaskItem = todo.TaskItem{Name: o.Initials, Number: o.Number, Path: "/rujukan/luar/" + it.ID, Since: o.At}
 	switch o.State {
 	case referral.OutsideSent:
 		it.Due = o.Due.Plus(1).In(r.now.Location()).Add(-time.Minute)

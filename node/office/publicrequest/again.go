@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -75,7 +74,7 @@ func (s *Service) relayAgain(r *record) error {
 	if restored, err := s.post.Restored(r.tx); err != nil || restored.After(r.At) {
 		return err
 	}
-	return r.tx.Put(table.RelayedRequests, domain.NodeOwner, string(r.ID), relayMark{ID: r.ID})
+	return relayedRequestsTable.Put(r.tx, domain.NodeOwner, r.ID, relayMark{ID: r.ID})
 }
 
 func (s openRequests) End(tx domain.Tx, t peerqueue.OpenItem) error {

@@ -4,7 +4,7 @@ import "serasi/node/platform/feature"
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), Run: s.Run}
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), Run: s.Run, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.

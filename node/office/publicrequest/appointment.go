@@ -59,14 +59,15 @@ type BookingHours struct {
 }
 
 const (
-	hoursRow    = "booking hours"
 	bookingDays = 5
 	maxTimes    = 12
 	maxPlaces   = 20
 )
 
+var hoursRow = stored.Setting[BookingHours]{ID: "booking hours"}
+
 func hoursOf(tx domain.Tx) (h BookingHours, err error) {
-	found, err := tx.Get(table.Settings, domain.NodeOwner, hoursRow, &h)
+	found, err := hoursRow.Get(tx, &h)
 	if !found {
 		h = BookingHours{Times: []string{"09:00", "10:00", "14:00"}, Places: 2}
 	}
@@ -104,7 +105,7 @@ func (s *Service) SetHours(ctx context.Context, by domain.Actor, h BookingHours)
 		if err := domain.JoinFieldErrors(f...); err != nil {
 			return err
 		}
-		if err := tx.Put(table.Settings, domain.NodeOwner, hoursRow, h); err != nil {
+		if err := hoursRow.Put(tx, h); err != nil {
 			return err
 		}
 		booked, err := s.bookedAhead(tx, func(a Appointment) bool { return h.Removes(was, a) })
@@ -154,7 +155,7 @@ func (s *Service) freeAppointments(tx domain.Tx, invited bool) (free []Appointme
 }
 
 func holdersOf(tx domain.Tx, a Appointment) ([]ID, error) {
-	return stored.Row[[]ID](tx, table.Appointments, domain.NodeOwner, a.Key())
+	return appointmentsTable.Row(tx, domain.NodeOwner, a.Key())
 }
 
 // hold moves r to another appointment, or to none.
@@ -171,7 +172,7 @@ func (r *record) hold(next Appointment) error {
 			ids = append(ids, r.ID)
 		}
 		if len(ids) > 0 {
-			if err := r.tx.Put(table.Appointments, domain.NodeOwner, a.Key(), ids); err != nil {
+			if err := appointmentsTable.Put(r.tx, domain.NodeOwner, a.Key(), ids); err != nil {
 				return err
 			}
 		} else {
@@ -188,7 +189,7 @@ func (r *record) hold(next Appointment) error {
 // earliest first. The answer of another balai ends no appointment here. The caller writes the audit line.
 func (s *Service) AppointmentsIn(tx *domain.GuardedTx, by domain.Actor, day domain.Day) (list []PublicRequest, err error) {
 	var all []ID
-	err = tx.Each(table.Appointments, domain.NodeOwner, string(day), func(key string, decode func(any) error) (bool, error) {
+	err = appointmentsTable.Scan(tx, domain.NodeOwner, string(day), func(key string, decode func(*[]ID) error) (bool, error) {
 		var ids []ID
 		if err := decode(&ids); err != nil || ParseAppointment(key).Day != day {
 			return false, err

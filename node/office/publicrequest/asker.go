@@ -11,7 +11,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -78,7 +77,7 @@ func (s *Service) begin(tx domain.Tx, code string, in Submission) (*record, erro
 	if err := r.waitFrom(r.At); err != nil {
 		return r, err
 	}
-	return r, tx.Put(table.RequestCodes, domain.NodeOwner, r.CodeHash, r.ID)
+	return r, requestCodesTable.Put(tx, domain.NodeOwner, r.CodeHash, r.ID)
 }
 
 func (s *Service) recordAsker(r *record, act domain.Action) error {

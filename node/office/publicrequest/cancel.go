@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -31,7 +30,7 @@ func (s *Service) cancelOnClosedDays(tx domain.Tx, changed feature.ChangedCalend
 // bookedAhead returns the requests with an appointment that is still to come, and that closed picks.
 func (s *Service) bookedAhead(tx domain.Tx, closed func(Appointment) bool) (booked []*record, err error) {
 	var all []ID
-	err = tx.Each(table.Appointments, domain.NodeOwner, string(s.cfg.Today()), func(key string, decode func(any) error) (bool, error) {
+	err = appointmentsTable.Scan(tx, domain.NodeOwner, string(s.cfg.Today()), func(key string, decode func(*[]ID) error) (bool, error) {
 		var ids []ID
 		err := decode(&ids)
 		if a := ParseAppointment(key); closed(a) && a.In(s.cfg.Zone).After(s.cfg.Now()) {

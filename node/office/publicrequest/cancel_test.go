@@ -6,7 +6,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/office/publicrequest"
-	"serasi/node/office/tasklist"
 	"serasi/node/platform/feature"
 )
 
@@ -31,7 +30,7 @@ func TestWhoIsBookedOnADayThatClosesIsTold(t *testing.T) {
 	w.pass(0)
 	st := must(w.bks.Follow(code))
 	w.equal([]any{st.Appointment, st.Cancelled, w.gwa.tasks(desk)},
-		[]any{publicrequest.Appointment{}, at, []string{tasklist.RequestCancelled}})
+		[]any{publicrequest.Appointment{}, at, []string{publicrequest.RequestCancelled}})
 	w.gwa.reply(publicrequest.WriteBack{Appointment: publicrequest.ParseAppointment("2026-11-06 10:00")})
 	w.pass(0)
 	w.equal([]any{must(w.bks.Follow(code)).Cancelled, w.gwa.tasks(desk)}, "[{Day: Time:} []]")
@@ -55,7 +54,7 @@ func TestARemovedHourCallsItsAppointmentsOffIfAsked(t *testing.T) {
 	hours := must(b.SetHours(ctx, head, publicrequest.BookingHours{Times: []string{"09:00"}, Places: 1, CallOff: true}))
 	st := must(b.Follow(code))
 	b.equal([]any{hours.Kept, must(b.Hours(ctx, head)).CallOff}, "[[] false]")
-	b.equal([]any{hours.Cancelled, st.Cancelled, b.tasks(desk)}, []any{[]string{st.Number}, at, []string{tasklist.RequestCancelled}})
+	b.equal([]any{hours.Cancelled, st.Cancelled, b.tasks(desk)}, []any{[]string{st.Number}, at, []string{publicrequest.RequestCancelled}})
 	b.equal(must(b.Hours(ctx, head)).Cancelled, "[]")
 	b.is(b.Book(ctx, code, st.Free[0]), nil)
 	b.equal(b.list(desk)[0].ToCall, false)

@@ -7,7 +7,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -16,7 +15,7 @@ type intakeChannel struct{}
 
 func (intakeChannel) Shows(tx domain.Tx, ref string) (kept, shows bool, err error) {
 	var c storedCard
-	found, err := tx.Get(table.RequestCards, domain.NodeOwner, ref, &c)
+	found, err := requestCardsTable.Get(tx, domain.NodeOwner, ref, &c)
 	kept = found && !c.Deleting
 	return kept, kept && !c.Withdrawn && !c.Recalled && !c.Unheard && !c.Replaced, err
 }
@@ -67,7 +66,7 @@ func (s *Service) introduceEarlierAskers(ctx context.Context) error {
 				if err != nil {
 					return err
 				}
-				return tx.Put(table.RequestCards, domain.NodeOwner, string(r.ID), r.storedCard)
+				return requestCardsTable.Put(tx, domain.NodeOwner, r.ID, r.storedCard)
 			}); err != nil {
 				return err
 			}

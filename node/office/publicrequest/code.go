@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // codeBytes makes a code of 80 bits. Nobody guesses one at any speed, so wrong codes need no limit,
@@ -40,13 +40,13 @@ func spell(code string) string {
 	return code[:4] + " " + code[4:8] + " " + code[8:12] + " " + code[12:]
 }
 
-const secretRow = "request secret"
+var secretRow = stored.Setting[string]{ID: "request secret"}
 
 // nodeSecret keys the hashes of networks and the codes. The first call makes it.
 func nodeSecret(tx domain.Tx) (secret string, err error) {
-	if found, err := tx.Get(table.Settings, domain.NodeOwner, secretRow, &secret); found || err != nil {
+	if found, err := secretRow.Get(tx, &secret); found || err != nil {
 		return secret, err
 	}
 	secret = rand.Text()
-	return secret, tx.Put(table.Settings, domain.NodeOwner, secretRow, secret)
+	return secret, secretRow.Put(tx, secret)
 }

@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -15,7 +14,7 @@ func (s *Service) answerDeath(tx domain.Tx, d feature.Death) error {
 		return nil
 	}
 	var booked []ID
-	err := tx.Each(table.Appointments, domain.NodeOwner, string(s.cfg.Today()), func(_ string, decode func(any) error) (bool, error) {
+	err := appointmentsTable.Scan(tx, domain.NodeOwner, string(s.cfg.Today()), func(_ string, decode func(*[]ID) error) (bool, error) {
 		var ids []ID
 		err := decode(&ids)
 		booked = append(booked, ids...)

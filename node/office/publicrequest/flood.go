@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -82,7 +83,7 @@ func (r *record) admit(from sender) error {
 
 func loadOf(tx domain.Tx, network string) (n int, err error) {
 	if network != "" {
-		_, err = tx.Get(table.RequestLoads, domain.NodeOwner, network, &n)
+		_, err = requestLoadsTable.Get(tx, domain.NodeOwner, network, &n)
 	}
 	return n, err
 }
@@ -98,7 +99,7 @@ func (r *record) addLoad(change int) error {
 			return err
 		}
 		if n += change; n > 0 {
-			if err := tx.Put(table.RequestLoads, domain.NodeOwner, row, n); err != nil {
+			if err := requestLoadsTable.Put(tx, domain.NodeOwner, row, n); err != nil {
 				return err
 			}
 		} else {
@@ -109,3 +110,5 @@ func (r *record) addLoad(change int) error {
 	}
 	return nil
 }
+
+var requestLoadsTable = stored.Table[int]{Name: table.RequestLoads}

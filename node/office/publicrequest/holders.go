@@ -2,7 +2,6 @@ package publicrequest
 
 import (
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -74,10 +73,10 @@ func heldRequest(tx domain.Tx, id ID, shared func(storedCard) bool) (*feature.He
 	if !domain.IsID(string(id)) {
 		return nil, errNoRequest
 	}
-	if found, err := tx.Get(table.RequestCards, domain.NodeOwner, string(id), &c); !found || c.Deleting || !shared(c) {
+	if found, err := requestCardsTable.Get(tx, domain.NodeOwner, id, &c); !found || c.Deleting || !shared(c) {
 		return nil, err
 	}
-	if found, err := tx.Get(table.PublicRequests, string(id), string(id), new(content)); !found {
+	if found, err := publicRequestsTable.Get(tx, id, id, new(content)); !found {
 		return nil, err
 	}
 	return &feature.Held{

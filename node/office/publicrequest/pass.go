@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/directory"
@@ -256,7 +255,7 @@ func (s *Service) receivePassed(tx domain.Tx, from domain.BalaiCode, in passed) 
 		return s.receiveAgain(r, in)
 	}
 	if errors.Is(err, domain.NotFound) {
-		if deleting, err := tx.Get(table.RequestCards, domain.NodeOwner, string(id), new(Card)); deleting || err != nil {
+		if deleting, err := plainCardsTable.Get(tx, domain.NodeOwner, id, new(Card)); deleting || err != nil {
 			return cmp.Or(err, errTooMany) // its key is about to be shredded; the sender tries again
 		}
 		r = &record{tx: tx}
@@ -283,7 +282,7 @@ func (s *Service) receivePassed(tx domain.Tx, from domain.BalaiCode, in passed) 
 	if err := r.save(); err != nil {
 		return err
 	}
-	return tx.Put(table.RelayedRequests, domain.NodeOwner, string(id), relayMark{ID: id})
+	return relayedRequestsTable.Put(tx, domain.NodeOwner, id, relayMark{ID: id})
 }
 
 // receiveRecall notes that the balai that passed a request on has taken it back.

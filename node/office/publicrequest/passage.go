@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 )
 
@@ -41,7 +41,7 @@ type PublicPassage struct {
 // RiskWords are what a head types to accept that the relay could read what visitors send.
 var RiskWords = domain.Label{ID: "saya menerima risikonya", EN: "I accept the risk"}
 
-const riskRow = "public risk"
+var riskRow = stored.Setting[string]{ID: "public risk"}
 
 // AcceptRisk lets visitors come through the relay although no CAA record keeps it from posing as
 // this balai. It holds for that relay and that name only. Empty words take it back.
@@ -68,7 +68,7 @@ func (s *Service) AcceptRisk(ctx context.Context, by domain.Actor, words string)
 		if on, err = switchedOn(tx); err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, riskRow, risk)
+		return riskRow.Put(tx, risk)
 	})
 	if err != nil {
 		return PublicPort{}, err

@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -29,10 +28,10 @@ type PublicPort struct {
 	Passage   *PublicPassage `json:"passage,omitempty" doc:"Present if visitors come through another balai"`
 }
 
-const switchRow = "public port"
+var switchRow = stored.Setting[bool]{ID: "public port"}
 
 func switchedOn(tx domain.Tx) (bool, error) {
-	return stored.Row[bool](tx, table.Settings, domain.NodeOwner, switchRow)
+	return switchRow.Value(tx)
 }
 
 // PublicURL is the address of the public pages without a final slash, or "" while the port is closed.
@@ -61,7 +60,7 @@ func (s *Service) SwitchPort(ctx context.Context, by domain.Actor, on bool) (Pub
 		if on && !s.cfg.Port.Configured() {
 			return domain.Conflict.Because("the IT administrator must first give the setting public an address")
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, switchRow, on)
+		return switchRow.Put(tx, on)
 	})
 	if err != nil {
 		return PublicPort{}, err
@@ -80,7 +79,7 @@ func (s *Service) ApplySwitch() error {
 	var risk string
 	err := s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		if on, err = switchedOn(tx); err == nil {
-			_, err = tx.Get(table.Settings, domain.NodeOwner, riskRow, &risk)
+			_, err = riskRow.Get(tx, &risk)
 		}
 		return err
 	})

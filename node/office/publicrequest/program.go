@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A Counter is the program of a partner that takes down what people ask for. It stands where a volunteer stands
@@ -113,7 +112,7 @@ func (r *record) admitCounter(network string) error {
 func (s *Service) withCode(c Counter, id string, f func(code string) error) error {
 	var secret string
 	err := s.cfg.ViewImpersonal(func(tx domain.Tx) error {
-		_, err := tx.Get(table.Settings, domain.NodeOwner, secretRow, &secret)
+		_, err := secretRow.Get(tx, &secret)
 		return err
 	})
 	if err == nil {

@@ -51,6 +51,8 @@ type storedCard struct {
 	AddedAt []time.Time `json:"addedAt,omitempty"` // of the additions, so that merge knows them after an erasure
 }
 
+var requestCardsTable = stored.Table[storedCard]{Name: table.RequestCards}
+
 // askerPart is what the asker has said. It follows a request to another balai.
 type askerPart struct {
 	Said  Submission  `json:"said"`
@@ -72,6 +74,8 @@ type content struct {
 	Unanswered int `json:"unanswered,omitempty"` // not answered by another balai
 }
 
+var publicRequestsTable = stored.Table[content]{Name: table.PublicRequests}
+
 // A record is a request inside one transaction.
 type record struct {
 	storedCard
@@ -86,10 +90,10 @@ func load(tx domain.Tx, id ID) (*record, error) {
 	if !domain.IsID(string(id)) {
 		return nil, errNoRequest
 	}
-	if found, err := tx.Get(table.RequestCards, domain.NodeOwner, string(id), &r.storedCard); !found || err != nil || r.Deleting {
+	if found, err := requestCardsTable.Get(tx, domain.NodeOwner, id, &r.storedCard); !found || err != nil || r.Deleting {
 		return nil, cmp.Or(err, errNoRequest)
 	}
-	if found, err := tx.Get(table.PublicRequests, string(id), string(id), &r.content); err != nil || r.Case == "" {
+	if found, err := publicRequestsTable.Get(tx, id, id, &r.content); err != nil || r.Case == "" {
 		if !found { // erased by its name
 			r.Said.Need = hiddenNeed
 		}
@@ -114,7 +118,7 @@ func (r *record) forgetCase() {
 }
 
 func allCards(tx domain.Tx) ([]storedCard, error) {
-	return stored.Rows[storedCard](tx, table.RequestCards, domain.NodeOwner)
+	return requestCardsTable.Rows(tx, domain.NodeOwner)
 }
 
 func (r *record) save() error {
@@ -124,10 +128,10 @@ func (r *record) save() error {
 		r.Doubted = r.At
 	}
 	r.Version++
-	if err := r.tx.Put(table.RequestCards, domain.NodeOwner, string(r.ID), r.storedCard); err != nil {
+	if err := requestCardsTable.Put(r.tx, domain.NodeOwner, r.ID, r.storedCard); err != nil {
 		return err
 	}
-	return r.tx.Put(table.PublicRequests, string(r.ID), string(r.ID), r.content)
+	return publicRequestsTable.Put(r.tx, r.ID, r.ID, r.content)
 }
 
 func (r *record) addText(t DatedText) {

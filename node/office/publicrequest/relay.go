@@ -40,6 +40,8 @@ type relayMark struct {
 	Sent string `json:"sent,omitempty"` // digest of the last news
 }
 
+var relayedRequestsTable = stored.Table[relayMark]{Name: table.RelayedRequests}
+
 // Relay sends the news that has changed. It looks instead of being told, because a bed, a consent
 // or a secrecy group changes in other features.
 func (s *Service) Relay(ctx context.Context) error {
@@ -48,7 +50,7 @@ func (s *Service) Relay(ctx context.Context) error {
 	}
 	var changed []ID
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		marks, failed := stored.Rows[relayMark](tx, table.RelayedRequests, domain.NodeOwner)
+		marks, failed := relayedRequestsTable.Rows(tx, domain.NodeOwner)
 		for _, old := range marks {
 			_, mark, err := s.newsMessage(tx, old.ID)
 			if failed = errors.Join(failed, err); err == nil && mark != old {
@@ -68,7 +70,7 @@ func (s *Service) Relay(ctx context.Context) error {
 			if err := s.post.Send(tx, disclosure.WithoutCase(), m); err != nil && !errors.Is(err, domain.Invalid) { // Invalid: that balai has left
 				return err
 			}
-			return tx.Put(table.RelayedRequests, domain.NodeOwner, string(id), mark)
+			return relayedRequestsTable.Put(tx, domain.NodeOwner, id, mark)
 		})
 		err = errors.Join(err, relayErr)
 	}
@@ -97,7 +99,7 @@ func newsDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) erro
 		return nil
 	}
 	return withRequest(tx, m.About, func(r *record) error {
-		return tx.Put(table.RelayedRequests, domain.NodeOwner, m.About, relayMark{ID: r.ID})
+		return relayedRequestsTable.Put(tx, domain.NodeOwner, m.About, relayMark{ID: r.ID})
 	})
 }
 

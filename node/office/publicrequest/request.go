@@ -6,12 +6,18 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/office/registers"
 )
 
 // ID names a request: 32 hex digits.
 type ID string
+
+var appointmentsTable = stored.Table[[]ID]{Name: table.Appointments}
+
+var requestCodesTable = stored.Table[ID]{Name: table.RequestCodes}
 
 // Number is what staff and asker call a request. It opens nothing. It is random, so that a request
 // which somebody may not see leaves no gap.
@@ -105,6 +111,8 @@ type Card struct {
 	Doubted     time.Time        `json:"doubted,omitzero" doc:"When unanswered words came that may tell of a danger"`
 	Version     uint64           `json:"version"`
 }
+
+var plainCardsTable = stored.ReadOnly[Card]{Name: table.RequestCards}
 
 // The states of a request, which are also the views of the list.
 const (

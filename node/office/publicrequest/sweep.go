@@ -130,12 +130,12 @@ func (s *Service) tableHooks() []feature.TableHooks {
 		Table: table.PublicRequests,
 		Label: domain.Label{ID: "Permohonan layanan daring", EN: "An online request"},
 		Sweep: s.Sweep,
-		Unfinished: feature.UnfinishedWhere(table.RequestCards, func(k storedCard) (bool, []domain.CaseID) {
+		Unfinished: feature.UnfinishedWhere(requestCardsTable, func(k storedCard) (bool, []domain.CaseID) {
 			return k.Answered.IsZero() && !k.Deleting && k.To == "", nil // the courier waits for one that was passed on
 		}),
-		Search: feature.Each(table.PublicRequests, func(tx domain.Tx, c content, r *feature.Row) error {
+		Search: feature.Each(publicRequestsTable, func(tx domain.Tx, c content, r *feature.Row) error {
 			var k storedCard
-			_, err := tx.Get(table.RequestCards, domain.NodeOwner, r.ID, &k)
+			_, err := requestCardsTable.Get(tx, domain.NodeOwner, r.ID, &k)
 			r.Cases, r.Key, r.Number, r.Day = []domain.CaseID{k.Case}, r.Owner, k.ID.Number(), domain.DayOf(k.At.In(s.cfg.Zone))
 			if r.Links = []string{r.ID}; k.Case == "" {
 				r.Names, r.Waits = []string{c.Said.Name, withoutCounter(c.Said.Asker)}, k.Answered.IsZero()

@@ -21,6 +21,7 @@ import (
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/directory"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 const day = 24 * time.Hour
@@ -99,8 +100,8 @@ func (b *balai) startWithoutIndex(self domain.BalaiCode) {
 	base := featuretest.Base(self, b.store, clock)
 	base.NewID, base.Zone = newID, wib
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: silentIndex{}, Blobs: struct{ caseload.Blobs }{}}))
-	b.taskIndex = tasklist.Over(b.cases)
-	b.store.Wrote = b.taskIndex.Wrote
+	b.taskIndex = tasktest.IndexOver(b.cases)
+	b.store.KeepHistory()
 	b.post = must(peerqueue.New(peerqueue.Config{
 		Self: self, Store: b.store, NewID: newID, Clock: clock,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"BKS", "GWA", "SRK"} },

@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
@@ -29,7 +28,7 @@ func (svc *Service) Complain(ctx context.Context, by domain.Actor, in NewComplai
 			return err
 		}
 		c = Complaint{ID: id, NewComplaint: in, By: by.User, Version: 1}
-		return tx.Put(table.Complaints, domain.NodeOwner, id, c)
+		return ComplaintsTable.Put(tx, domain.NodeOwner, id, c)
 	})
 	return c, err
 }
@@ -40,7 +39,7 @@ func (svc *Service) Complain(ctx context.Context, by domain.Actor, in NewComplai
 // The error is Invalid or Forbidden.
 func (svc *Service) Complaints(ctx context.Context, by domain.Actor, open bool, cursor string) (out domain.Page[Complaint], err error) {
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, "complaints", func(tx *domain.GuardedTx) (err error) {
-		out.Items, err = stored.Rows[Complaint](tx, table.Complaints, domain.NodeOwner)
+		out.Items, err = ComplaintsTable.Rows(tx, domain.NodeOwner)
 		return err
 	})
 	if err != nil {
@@ -53,7 +52,7 @@ func (svc *Service) Complaints(ctx context.Context, by domain.Actor, open bool, 
 // Complaint returns one complaint.
 func (svc *Service) Complaint(ctx context.Context, by domain.Actor, id string) (c Complaint, err error) {
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, "complaint "+id, func(tx *domain.GuardedTx) (err error) {
-		c, err = rowOf[Complaint](tx, table.Complaints, id)
+		c, err = rowOf(tx, ComplaintsTable, id)
 		return err
 	})
 	return c, err
@@ -68,7 +67,7 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by domain.Actor, id str
 		return c, err
 	}
 	err = svc.cfg.Write(ctx, by, domain.WriteReport, "complaint "+id, func(tx *domain.GuardedTx) error {
-		was, err := rowOf[Complaint](tx, table.Complaints, id)
+		was, err := rowOf(tx, ComplaintsTable, id)
 		if err != nil {
 			return err
 		}
@@ -80,7 +79,7 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by domain.Actor, id str
 		if was.Version != version {
 			return domain.Stale(was, c)
 		}
-		return tx.Put(table.Complaints, domain.NodeOwner, id, c)
+		return ComplaintsTable.Put(tx, domain.NodeOwner, id, c)
 	})
 	return c, err
 }
@@ -92,7 +91,7 @@ func FileAnswered(tx domain.Tx, by domain.UserID, number, topic string, came, an
 	if err != nil {
 		return err
 	}
-	return tx.Put(table.Complaints, domain.NodeOwner, id, Complaint{
+	return ComplaintsTable.Put(tx, domain.NodeOwner, id, Complaint{
 		ID:           id,
 		NewComplaint: NewComplaint{At: came, Way: "lainnya", Topic: topic, Words: number},
 		By:           by,
@@ -111,20 +110,20 @@ func (svc *Service) tableHooks() []feature.TableHooks {
 	return []feature.TableHooks{{
 		Table: table.Complaints,
 		Label: domain.Label{ID: "Pengaduan", EN: "Complaint"},
-		Search: feature.Each(table.Complaints, func(_ domain.Tx, c Complaint, r *feature.Row) error {
+		Search: feature.Each(ComplaintsTable, func(_ domain.Tx, c Complaint, r *feature.Row) error {
 			r.Text = strings.Join([]string{c.From, c.Words, c.Answer}, " ")
 			r.Number, r.Day, r.Waits = c.ID, domain.DayOf(c.At.In(svc.cfg.Zone)), c.Answered.IsZero()
 			return nil
 		}),
-		Unfinished: feature.UnfinishedWhere(table.Complaints, func(c Complaint) (bool, []domain.CaseID) { return c.Answered.IsZero(), nil }),
+		Unfinished: feature.UnfinishedWhere(ComplaintsTable, func(c Complaint) (bool, []domain.CaseID) { return c.Answered.IsZero(), nil }),
 		Erase: func(ctx context.Context, _ feature.Who, rows []feature.Row) error {
 			return feature.Change(ctx, svc.cfg.Store, rows, func(tx domain.Tx, r feature.Row) error {
-				c, err := rowOf[Complaint](tx, table.Complaints, r.ID)
+				c, err := rowOf(tx, ComplaintsTable, r.ID)
 				if err != nil {
 					return err
 				}
 				c.From, c.Reach, c.Words, c.Answer, c.Version = "", "", erasedWords, erasedWords, c.Version+1
-				return tx.Put(table.Complaints, domain.NodeOwner, r.ID, c)
+				return ComplaintsTable.Put(tx, domain.NodeOwner, r.ID, c)
 			})
 		},
 	}}

@@ -16,12 +16,12 @@ func EnterStaff(tx domain.Tx, in NewStaff, now time.Time) (id string, err error)
 	if id, err = nextID(tx, table.Staff, "P"); err != nil {
 		return "", err
 	}
-	return id, registerhistory.Put(tx, table.Staff, id, Staff{ID: id, NewStaff: in, Version: 1, Changed: now}, now)
+	return id, registerhistory.Put(tx, StaffTable, id, Staff{ID: id, NewStaff: in, Version: 1, Changed: now}, now)
 }
 
 // WithdrawStaff removes whom EnterStaff added. The error is Conflict if the entry was changed since.
 func WithdrawStaff(tx domain.Tx, id string) error {
-	s, err := rowOf[Staff](tx, table.Staff, id)
+	s, err := rowOf(tx, StaffTable, id)
 	if err != nil {
 		return err
 	}

@@ -18,7 +18,7 @@ func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
 // Hooks implements feature.Feature.
 func (svc *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks()}
+	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks(), Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/referrals/partner"
 )
 
@@ -83,6 +85,8 @@ type Staff struct {
 	Changed time.Time `json:"changed"`
 }
 
+var StaffTable = stored.Table[Staff]{Name: table.Staff}
+
 // Here reports whether s works at the balai on a day.
 func (s Staff) Here(day domain.Day) bool {
 	return (s.From == "" || s.From <= day) && (s.Until == "" || s.Until >= day)
@@ -144,6 +148,8 @@ type Complaint struct {
 	AnsweredBy domain.UserID `json:"answeredBy,omitempty"`
 	Version    uint64        `json:"version"`
 }
+
+var ComplaintsTable = stored.Table[Complaint]{Name: table.Complaints}
 
 // Hours is how long the answer to c took.
 func (c Complaint) Hours() float64 { return domain.Since(c.Answered, c.At).Hours() }

@@ -14,8 +14,8 @@ import (
 )
 
 // rowOf reads a row of one of the registers. The error is NotFound if there is none.
-func rowOf[T any](tx domain.Tx, t table.Name, id string) (T, error) {
-	return stored.Need[T](tx, t, domain.NodeOwner, id, domain.NotFound.Because("there is no such entry"))
+func rowOf[T any](tx domain.Tx, t stored.Table[T], id string) (T, error) {
+	return t.Need(tx, domain.NodeOwner, id, domain.NotFound.Because("there is no such entry"))
 }
 
 // nextID counts up from the last row of a register; prefix sorts before it.
@@ -39,7 +39,7 @@ func nextID(tx domain.Tx, t table.Name, prefix string) (string, error) {
 // The error is Forbidden.
 func (svc *Service) Staff(ctx context.Context, by domain.Actor, gone bool) (out []Staff, err error) {
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, "staff", func(tx *domain.GuardedTx) (err error) {
-		out, err = stored.Rows[Staff](tx, table.Staff, domain.NodeOwner)
+		out, err = StaffTable.Rows(tx, domain.NodeOwner)
 		return err
 	})
 	if err != nil {
@@ -56,7 +56,7 @@ func (svc *Service) Staff(ctx context.Context, by domain.Actor, gone bool) (out 
 // OneOfStaff returns one row of the register of staff.
 func (svc *Service) OneOfStaff(ctx context.Context, by domain.Actor, id string) (s Staff, err error) {
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, "staff", func(tx *domain.GuardedTx) (err error) {
-		s, err = rowOf[Staff](tx, table.Staff, id)
+		s, err = rowOf(tx, StaffTable, id)
 		return err
 	})
 	return s, err
@@ -73,7 +73,7 @@ func (svc *Service) AddStaff(ctx context.Context, by domain.Actor, in NewStaff) 
 			return err
 		}
 		s = Staff{ID: id, NewStaff: in, Version: 1, Changed: svc.now()}
-		return registerhistory.Put(tx, table.Staff, id, s, s.Changed)
+		return registerhistory.Put(tx, StaffTable, id, s, s.Changed)
 	})
 	return s, err
 }
@@ -87,7 +87,7 @@ func (svc *Service) ChangeStaff(ctx context.Context, by domain.Actor, id string,
 		return s, err
 	}
 	err = svc.cfg.Write(ctx, by, domain.WriteReport, "staff", func(tx *domain.GuardedTx) error {
-		was, err := rowOf[Staff](tx, table.Staff, id)
+		was, err := rowOf(tx, StaffTable, id)
 		if err != nil {
 			return err
 		}
@@ -95,7 +95,7 @@ func (svc *Service) ChangeStaff(ctx context.Context, by domain.Actor, id string,
 		if was.Version != version {
 			return domain.Stale(was, s)
 		}
-		return registerhistory.Put(tx, table.Staff, id, s, s.Changed)
+		return registerhistory.Put(tx, StaffTable, id, s, s.Changed)
 	})
 	return s, err
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
 	"serasi/node/referrals/partnerapp"
@@ -17,24 +16,23 @@ import (
 
 // A Source reads all expiries of one kind.
 type Source struct {
-	Kind   expiry.Kind
-	Tables []table.Name  // a write to one of them may change the result, as may a change of accounts
-	Right  domain.Action // of whoever renews; "": only the holder can
-	Role   domain.Role   // who is reminded first
+	Kind  expiry.Kind
+	Right domain.Action // of whoever renews; "": only the holder can
+	Role  domain.Role   // who is reminded first
 
 	read func(reader) ([]expiry.Expiry, error)
 }
 
 // Sources has one row for each kind.
 var Sources = []Source{
-	{expiry.Grant, []table.Name{table.Grants}, domain.GrantSecrecy, domain.Head, reader.grants},
-	{expiry.ProgramKey, []table.Name{table.Apps, table.AppTokens, table.Partners}, partnerapp.Right, domain.Head, reader.programKeys},
-	{expiry.Token, []table.Name{table.Tokens}, "", "", reader.tokens},
-	{expiry.Agreement, []table.Name{table.Partners}, domain.SetUp, domain.Supervisor, reader.agreements},
-	{expiry.Accreditation, []table.Name{table.Partners}, domain.SetUp, domain.Supervisor, reader.accreditations},
-	{expiry.Certificate, []table.Name{table.Staff}, domain.WriteReport, domain.Supervisor, reader.certificates},
-	{expiry.Assignment, []table.Name{table.Assignments}, domain.SetDuty, domain.Supervisor, reader.assignments},
-	{expiry.Delegation, []table.Name{table.Settings}, domain.Offer, domain.Head, reader.delegations},
+	{expiry.Grant, domain.GrantSecrecy, domain.Head, reader.grants},
+	{expiry.ProgramKey, partnerapp.Right, domain.Head, reader.programKeys},
+	{expiry.Token, "", "", reader.tokens},
+	{expiry.Agreement, domain.SetUp, domain.Supervisor, reader.agreements},
+	{expiry.Accreditation, domain.SetUp, domain.Supervisor, reader.accreditations},
+	{expiry.Certificate, domain.WriteReport, domain.Supervisor, reader.certificates},
+	{expiry.Assignment, domain.SetDuty, domain.Supervisor, reader.assignments},
+	{expiry.Delegation, domain.Offer, domain.Head, reader.delegations},
 }
 
 // Read returns the expiries, also those of the past: it does not depend on the time.

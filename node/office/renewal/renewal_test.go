@@ -21,6 +21,7 @@ import (
 	"serasi/node/referrals/partnerapp"
 	"serasi/node/referrals/partnerintake"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 var (
@@ -56,8 +57,8 @@ type balai struct {
 func newBalai(t *testing.T) *balai {
 	b := &balai{t: t, now: time.Date(2027, 3, 1, 5, 0, 0, 0, time.UTC)}
 	b.Balai = featuretest.New(t, "SRK", func() time.Time { return b.now })
-	b.tasks = tasklist.Over(b.Cases)
-	b.Store.Wrote = b.tasks.Wrote
+	b.tasks = tasktest.IndexOver(b.Cases)
+	b.Store.KeepHistory()
 	for _, a := range everybody {
 		b.putAccount(a, false)
 	}
@@ -135,7 +136,7 @@ var examples = map[expiry.Kind]struct {
 	expiry.Delegation: {head, true, func(b *balai, days int) {
 		span := letter.Span{From: string(b.Base.Today()), Until: string(b.Base.Today().Plus(days))}
 		b.letters.Delegations = append(b.letters.Delegations, letter.Delegation{Span: span, User: supervisor.User})
-		b.put(table.Settings, letter.SettingsRow, b.letters)
+		b.put(table.Settings, letter.SettingsRow.ID, b.letters)
 	}},
 }
 

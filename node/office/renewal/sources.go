@@ -8,8 +8,6 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/office/registers"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
@@ -41,7 +39,7 @@ func (r reader) programKeys() (list []expiry.Expiry, _ error) {
 
 // tokens leaves out a token that has a successor with its label, unless a program has gone on using it.
 func (r reader) tokens() (list []expiry.Expiry, _ error) {
-	all, err := stored.Rows[access.Token](r.tx, table.Tokens, domain.NodeOwner)
+	all, err := access.TokensTable.Rows(r.tx, domain.NodeOwner)
 	byUser := map[domain.UserID][]access.Token{}
 	all = slices.DeleteFunc(all, func(t access.Token) bool { return t.Revoked })
 	for _, t := range all {
@@ -63,7 +61,7 @@ func (r reader) tokens() (list []expiry.Expiry, _ error) {
 func partnerPath(code domain.BalaiCode) string { return "/mitra/" + string(code) }
 
 func (r reader) currentPartners() ([]partner.Partner, error) {
-	all, err := stored.Rows[partner.Partner](r.tx, table.Partners, domain.NodeOwner)
+	all, err := partner.PartnersTable.Rows(r.tx, domain.NodeOwner)
 	return slices.DeleteFunc(all, func(p partner.Partner) bool { return p.Ended }), err
 }
 
@@ -99,7 +97,7 @@ func renewsAgreement(next, old partner.Memo) bool {
 func outlasts[Day ~string](last, other Day) bool { return last == "" || last > other }
 
 func (r reader) certificates() (list []expiry.Expiry, _ error) {
-	staff, err := stored.Rows[registers.Staff](r.tx, table.Staff, domain.NodeOwner)
+	staff, err := registers.StaffTable.Rows(r.tx, domain.NodeOwner)
 	for _, s := range staff {
 		for i, c := range s.Certificates {
 			renews := func(next registers.Certificate) bool {
@@ -117,7 +115,7 @@ func (r reader) certificates() (list []expiry.Expiry, _ error) {
 
 // assignments leaves out those to a course, which ends anyway.
 func (r reader) assignments() (list []expiry.Expiry, _ error) {
-	all, err := stored.Rows[access.StaffAssignment](r.tx, table.Assignments, domain.NodeOwner)
+	all, err := access.AssignmentsTable.Rows(r.tx, domain.NodeOwner)
 	for _, s := range all {
 		user, isActive := r.active[s.User]
 		if !isActive || s.Until.IsZero() {
@@ -136,7 +134,7 @@ func (r reader) assignments() (list []expiry.Expiry, _ error) {
 }
 
 func (r reader) delegations() (list []expiry.Expiry, _ error) {
-	settings, err := stored.Row[letter.Settings](r.tx, table.Settings, domain.NodeOwner, letter.SettingsRow)
+	settings, err := letter.SettingsRow.Value(r.tx)
 	for i, d := range settings.Delegations {
 		renews := func(next letter.Delegation) bool { return next.User == d.User && outlasts(next.Until, d.Until) }
 		if _, isActive := r.active[d.User]; isActive && !slices.ContainsFunc(settings.Delegations, renews) {

@@ -8,7 +8,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/namehistory"
 )
 
@@ -108,7 +107,7 @@ func (a *AidAudit) nameAuthors(tx domain.Tx, changes []loggedChange) error {
 			if _, known := a.Staff[id]; known || id == "" {
 				continue
 			}
-			account, err := stored.Row[domain.User](tx, table.Users, domain.NodeOwner, id)
+			account, err := domain.UsersTable.Row(tx, domain.NodeOwner, id)
 			if err != nil {
 				return err
 			}
@@ -156,7 +155,7 @@ func (s *session) auditAid(month Period, onlyAfterSigning bool) (audit AidAudit,
 		audit.Signed = new(int64(was.Report.Figure(aidRupiah).Value))
 		audit.Unexplained = audit.Today - *audit.Signed
 	}
-	err = stored.All(s.tx, table.AidChanges, func(owner, _ string, row care.AidChange) error {
+	err = care.AidChangesTable.All(s.tx, func(owner, _ string, row care.AidChange) error {
 		if row.Kind == care.AidAnnotated || !p.hasDay(row.Before.Day) && !p.hasDay(row.After.Day) {
 			return nil
 		}

@@ -25,5 +25,5 @@ func (*Service) eventHandlers() feature.EventHandlers {
 
 // tableHooks look after an erased person's figures.
 func (svc *Service) tableHooks() []feature.TableHooks {
-	return []feature.TableHooks{{Table: table.ErasedCounts, Erase: svc.keepCountsOf, Mend: svc.anonymiseEarlierErasures}}
+	return []feature.TableHooks{{Table: table.ErasedCounts, Erase: svc.keepCountsOf}}
 }

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // An imported register names the clients of today, and not those who left before it was imported. Counting it
@@ -74,7 +72,7 @@ func firstUse(tx domain.Tx, entered dayNumber, zone *time.Location) (first domai
 	default:
 		return entered.day(), nil
 	}
-	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	users, err := domain.UsersTable.Rows(tx, domain.NodeOwner)
 	if len(users) == 0 {
 		return "", err
 	}
@@ -88,7 +86,7 @@ func firstUse(tx domain.Tx, entered dayNumber, zone *time.Location) (first domai
 // firstCompleteDay returns the first day of the first month that was declared complete, or else used.
 func firstCompleteDay(tx domain.Tx, used domain.Day) (first domain.Day, err error) {
 	first = used
-	err = tx.Each(table.ReportEntries, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+	err = reportEntriesTable.Scan(tx, domain.NodeOwner, "", func(id string, decode func(*Entries) error) (bool, error) {
 		start := domain.Day(id + "-01")
 		if len(Month(id).Check()) > 0 || start >= used {
 			return true, nil

@@ -32,42 +32,44 @@ type careRecords struct {
 
 // A careReader reads the records of one case, and keeps the first error.
 type careReader struct {
-	tx    domain.Tx
-	keeps map[table.Name]bool
-	id    domain.CaseID
-	err   error
+	tx   domain.Tx
+	only map[table.Name]bool // nil: all kinds
+	id   domain.CaseID
+	err  error
 }
 
-// readRecords returns one kind of record, if this balai keeps it at all.
-func readRecords[T any](r *careReader, t table.Name) (list []care.Record[T]) {
-	if r.keeps[t] && r.err == nil {
-		list, r.err = stored.Rows[care.Record[T]](r.tx, t, r.id)
+// readRecords returns one kind of record, unless the reader leaves it out.
+func readRecords[T any](r *careReader, t stored.Table[care.Record[T]]) (list []care.Record[T]) {
+	isWanted := r.only == nil || r.only[t.Name]
+	if isWanted && r.err == nil {
+		list, r.err = t.Rows(r.tx, r.id)
 	}
 	return list
 }
 
-func (f *caseFacts) readCare(tx domain.Tx, keeps map[table.Name]bool) error {
-	r := &careReader{tx: tx, keeps: keeps, id: f.c.ID}
-	plans := readRecords[care.Plan](r, table.Plans)
-	provisions := readRecords[care.Provision](r, table.Provisions)
+func (f *caseFacts) readCare(tx domain.Tx, only map[table.Name]bool) error {
+	r := &careReader{tx: tx, only: only, id: f.c.ID}
+	plans := readRecords(r, care.PlansTable)
+	provisions := readRecords(r, care.ProvisionsTable)
 	f.care = careRecords{
 		plans:       ownRecords(f.own, plans),
 		provisions:  ownRecords(f.own, provisions),
-		conferences: ownRecords(f.own, readRecords[care.Conference](r, table.Conferences)),
-		services:    ownRecords(f.own, readRecords[care.Service](r, table.Services)),
-		stays:       ownRecords(f.own, readRecords[care.Stay](r, table.Stays)),
-		visits:      ownRecords(f.own, readRecords[care.Visit](r, table.Visits)),
-		incidents:   ownRecords(f.own, readRecords[care.Incident](r, table.CareIncidents)),
-		civil:       ownRecords(f.own, readRecords[care.CivilPaper](r, table.CivilPapers)),
-		programmes:  ownRecords(f.own, readRecords[care.Programme](r, table.Programmes)),
+		conferences: ownRecords(f.own, readRecords(r, care.ConferencesTable)),
+		services:    ownRecords(f.own, readRecords(r, care.ServicesTable)),
+		stays:       ownRecords(f.own, readRecords(r, care.StaysTable)),
+		visits:      ownRecords(f.own, readRecords(r, care.VisitsTable)),
+		incidents:   ownRecords(f.own, readRecords(r, care.CareIncidentsTable)),
+		civil:       ownRecords(f.own, readRecords(r, care.CivilPapersTable)),
+		programmes:  ownRecords(f.own, readRecords(r, care.ProgrammesTable)),
 
-		members:       readRecords[care.HouseholdMember](r, table.Members),
+		members:       readRecords(r, care.MembersTable),
 		allProvisions: provisions,
 		hasPlan:       len(plans) > 0,
 	}
 	return r.err
 }
 
+// careTables are the kinds of record that a balai may not keep at all. Their figures are then unknown, and not zero.
 var careTables = []table.Name{
 	table.Plans, table.Conferences, table.Services, table.Provisions, table.Stays, table.Visits, table.CareIncidents,
 	table.CivilPapers, table.Programmes, table.Members, table.FormSheets, table.Decisions, table.Dangers,
@@ -79,7 +81,7 @@ func hasRows(tx domain.Tx, t table.Name, likely string) (found bool, err error) 
 	if last, err := tx.Last(t, likely); last != "" || err != nil {
 		return true, err
 	}
-	err = tx.All(t, func(string, string, func(any) error) (bool, error) {
+	err = stored.AllIDs(tx, t, func(string, string) (bool, error) {
 		found = true
 		return false, nil
 	})

@@ -16,7 +16,7 @@ type CaseFacts struct {
 	Case     domain.Case
 	Person   domain.Person
 	CountsAs domain.PersonID // the same in all cases of one person
-	Related  []domain.CaseID // a change in one of these may change the facts
+	Related  []domain.CaseID // the other cases of the person
 	Stays    []BeneficiaryStay
 	Services []care.Record[care.Service] // this balai's own
 	House    care.ID                     // in which the person has a bed now
@@ -32,14 +32,17 @@ type CaseFacts struct {
 type BeneficiaryStay struct {
 	In, Out time.Time // a zero Out: still here
 	Reason  string    // the code of its figure, such as "out.goal"
+	// WasHandedOver is true if the stay ended because another balai of the federation took the case.
+	WasHandedOver bool
 }
 
-var caseFactTables = map[table.Name]bool{table.Decisions: true, table.Services: true, table.Stays: true, table.Provisions: true}
+// caseFactTables are the kinds of record that FactsOf reads.
+var caseFactTables = map[table.Name]bool{table.Services: true, table.Stays: true, table.Provisions: true}
 
 // FactsOf reads one case. It checks no permission.
 func FactsOf(tx domain.Tx, c domain.Case, balai domain.BalaiCode, zone *time.Location) (*CaseFacts, error) {
 	k := marker{caseFacts: &caseFacts{c: c}, zone: zone}
-	if err := k.readHistory(tx, caseFactTables, balai); err != nil {
+	if err := k.readHistory(tx, balai); err != nil {
 		return nil, err
 	}
 	f := &CaseFacts{Case: c, Person: k.p, CountsAs: k.one, Related: k.others, groups: k.groups(""), own: k.own}
@@ -81,7 +84,8 @@ func (k *marker) ownStays(tx domain.Tx) (stays []BeneficiaryStay, err error) {
 	}
 	for _, one := range union(all) {
 		if one.id == k.c.ID {
-			stays = append(stays, BeneficiaryStay{one.in, one.out, one.why})
+			isHandover := func(s domain.HistoryEntry) bool { return s.What == domain.WentAway && s.At.Equal(one.out) }
+			stays = append(stays, BeneficiaryStay{one.in, one.out, one.why, slices.ContainsFunc(k.steps, isHandover)})
 		}
 	}
 	return stays, nil
@@ -95,7 +99,7 @@ func (k *marker) spansIn(tx domain.Tx, c domain.Case) ([]span, error) {
 		return nil, err
 	}
 	other := marker{caseFacts: &caseFacts{c: c}, zone: k.zone}
-	err := other.readHistory(tx, caseFactTables, k.own.balai)
+	err := other.readHistory(tx, k.own.balai)
 	return other.spans, err
 }
 
@@ -105,7 +109,7 @@ func OwnServices(tx domain.Tx, c domain.Case, balai domain.BalaiCode) ([]care.Re
 		return nil, err
 	}
 	steps, stepsErr := readSteps(tx, c.ID)
-	services, err := care.RecordsOf[care.Service](tx, table.Services, c.ID)
+	services, err := care.RecordsOf(tx, care.ServicesTable, c.ID)
 	return ownRecords(ownWorkOf(balai, c, steps), services), cmp.Or(stepsErr, err)
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -128,7 +127,7 @@ func companionRow(month Month, user domain.UserID) string {
 
 func obstacles(tx domain.Tx, month Month, user domain.UserID) (string, error) {
 	var e Entries
-	if _, err := tx.Get(table.ReportEntries, domain.NodeOwner, companionRow(month, user), &e); err != nil {
+	if _, err := reportEntriesTable.Get(tx, domain.NodeOwner, companionRow(month, user), &e); err != nil {
 		return "", fmt.Errorf("read the words of a companion: %w", err)
 	}
 	return e.Values["obstacles"], nil
@@ -142,6 +141,6 @@ func (svc *Service) Tell(ctx context.Context, by domain.Actor, month Month, word
 		return err
 	}
 	return svc.cfg.Write(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx *domain.GuardedTx) error {
-		return tx.Put(table.ReportEntries, domain.NodeOwner, companionRow(month, by.User), e)
+		return reportEntriesTable.Put(tx, domain.NodeOwner, companionRow(month, by.User), e)
 	})
 }

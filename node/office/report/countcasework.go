@@ -7,8 +7,6 @@ import (
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/revocation"
 )
@@ -83,12 +81,12 @@ func (f *caseFacts) readFirstNIK(tx domain.Tx) error {
 	if !f.gotNIKLater() {
 		return nil
 	}
-	rows, err := stored.Rows[revocation.Retraction](tx, table.Retractions, f.c.ID)
+	rows, err := revocation.RetractionsTable.Rows(tx, f.c.ID)
 	for _, r := range rows {
 		if !r.InForce() || r.Claim != domain.DetailNIK || r.Reason == revocation.WrongPerson {
 			continue
 		}
-		row, err := stored.Row[letter.Quoted](tx, table.Retractions, f.c.ID, r.ID)
+		row, err := letter.QuotedRetractionsTable.Row(tx, f.c.ID, r.ID)
 		if err != nil {
 			return err
 		}

@@ -7,14 +7,12 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/table"
 )
 
 // A digest is all that any month counts of one case. It holds no name, no number of a person and no
 // free text, and is not changed once it is made.
 type digest struct {
 	id     domain.CaseID
-	others []domain.CaseID // the episodes whose claims count too, or may come to
 	person domain.PersonID
 	marks  []mark
 	served *servedPerson // nil: the person never was a beneficiary in this case
@@ -68,14 +66,14 @@ func (m *memory) read(tx domain.Tx, c domain.Case) (*digest, error) {
 
 // digestOf returns nil if the person of the case never came, or already counts as erased.
 func (m *memory) digestOf(tx domain.Tx, c domain.Case) (*digest, error) {
-	if isErased, err := tx.Get(table.CountedAsErased, string(c.ID), string(c.ID), new(bool)); err != nil || isErased {
+	if isErased, err := countedAsErasedTable.Get(tx, c.ID, c.ID, new(bool)); err != nil || isErased {
 		return nil, err
 	}
 	if came, err := cameHere(tx, c, m.balai); err != nil || !came {
 		return nil, err
 	}
 	k := marker{caseFacts: &caseFacts{c: c}, zone: m.zone, calendar: m.calendar, assessment: m.assessment, first: m.horizon}
-	if err := k.fill(tx, m.keeps, m.balai); err != nil {
+	if err := k.fill(tx, m.balai); err != nil {
 		return nil, err
 	}
 	k.markCasework()
@@ -85,7 +83,7 @@ func (m *memory) digestOf(tx domain.Tx, c domain.Case) (*digest, error) {
 	}
 	k.markWork()
 	k.markDoubts()
-	d := &digest{id: c.ID, others: k.others, person: k.one, marks: slices.Clone(k.marks)}
+	d := &digest{id: c.ID, person: k.one, marks: slices.Clone(k.marks)}
 	if !k.entered.IsZero() {
 		d.entered = numberOfDay(k.entered.In(m.zone))
 	}
@@ -101,8 +99,8 @@ func (m *memory) wasOverAtHorizon(tx domain.Tx, c domain.Case) (bool, error) {
 	if !hasEnded(c) || max(lastVisit, numberOfMonth(c.Changed.In(m.zone))) >= m.horizon {
 		return false, nil
 	}
-	r := &careReader{tx: tx, keeps: m.keeps, id: c.ID}
-	provisions := readRecords[care.Provision](r, table.Provisions)
+	r := &careReader{tx: tx, id: c.ID}
+	provisions := readRecords(r, care.ProvisionsTable)
 	return !slices.ContainsFunc(provisions, func(p care.Record[care.Provision]) bool { return p.Data.IsAwaited() }), r.err
 }
 

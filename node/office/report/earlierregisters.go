@@ -7,7 +7,6 @@ import (
 	"serasi/node/cases/caseload/registerhistory"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
@@ -97,7 +96,7 @@ func (s *session) countRegistersThen(p period, t tallies, taken map[string]bool,
 	}
 	beds, isSigned := was.signedThings("beds")
 	if !isSigned {
-		erased, err := stored.Row[erasedPart](s.tx, table.ErasedCounts, domain.NodeOwner, p.month)
+		erased, err := erasedCountsTable.Row(s.tx, domain.NodeOwner, p.month)
 		if err != nil {
 			return err
 		}

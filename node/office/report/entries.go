@@ -7,12 +7,11 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 func entriesOf(tx domain.Tx, month Month) (Entries, error) {
 	e := Entries{Month: month, Values: map[string]string{}}
-	if _, err := tx.Get(table.ReportEntries, domain.NodeOwner, string(month), &e); err != nil {
+	if _, err := reportEntriesTable.Get(tx, domain.NodeOwner, month, &e); err != nil {
 		return e, fmt.Errorf("read what was entered for a report: %w", err)
 	}
 	return e, nil
@@ -71,7 +70,7 @@ func (svc *Service) Enter(ctx context.Context, by domain.Actor, version uint64, 
 			return nil
 		}
 		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
-		return tx.Put(table.ReportEntries, domain.NodeOwner, string(in.Month), e)
+		return reportEntriesTable.Put(tx, domain.NodeOwner, in.Month, e)
 	})
 	return stored.ZeroOnError(e, err)
 }

@@ -45,12 +45,14 @@ type erasedPart struct {
 	Tables []table.Name `json:"tables,omitempty"`
 }
 
+var erasedCountsTable = stored.Table[erasedPart]{Name: table.ErasedCounts}
+
 // firstEntryRow keeps the day on which the earliest erased case was entered, so that the balai's beginning does not move.
 const firstEntryRow = "first entry"
 
 // firstEntryWithErased returns the earlier of that day and entered. Zero stands for none.
 func firstEntryWithErased(tx domain.Tx, entered dayNumber) (dayNumber, error) {
-	erased, err := stored.Row[erasedPart](tx, table.ErasedCounts, domain.NodeOwner, firstEntryRow)
+	erased, err := erasedCountsTable.Row(tx, domain.NodeOwner, firstEntryRow)
 	if entered == 0 || erased.FirstEntry == 0 {
 		return max(entered, erased.FirstEntry), err
 	}
@@ -59,7 +61,7 @@ func firstEntryWithErased(tx domain.Tx, entered dayNumber) (dayNumber, error) {
 
 // keepFirstEntry also notes the kinds of record that the cases have.
 func keepFirstEntry(tx domain.Tx, entered dayNumber, cases []domain.CaseID) error {
-	row, err := stored.Row[erasedPart](tx, table.ErasedCounts, domain.NodeOwner, firstEntryRow)
+	row, err := erasedCountsTable.Row(tx, domain.NodeOwner, firstEntryRow)
 	if err != nil {
 		return err
 	}
@@ -77,7 +79,7 @@ func keepFirstEntry(tx domain.Tx, entered dayNumber, cases []domain.CaseID) erro
 			}
 		}
 	}
-	return tx.Put(table.ErasedCounts, domain.NodeOwner, firstEntryRow, row)
+	return erasedCountsTable.Put(tx, domain.NodeOwner, firstEntryRow, row)
 }
 
 // hasOrHadRows reports whether the balai has records of a kind, or had some of a person who is erased.
@@ -89,7 +91,7 @@ func hasOrHadRows(tx domain.Tx, t table.Name, likely string) (bool, error) {
 	if has {
 		return true, nil
 	}
-	erased, err := stored.Row[erasedPart](tx, table.ErasedCounts, domain.NodeOwner, firstEntryRow)
+	erased, err := erasedCountsTable.Row(tx, domain.NodeOwner, firstEntryRow)
 	return slices.Contains(erased.Tables, t), err
 }
 
@@ -147,7 +149,7 @@ func outlastsErasure(code string) bool {
 
 // countErased adds the erased people to a count whose medians and shares are not concluded yet.
 func (s *session) countErased(month Period, t tallies, was *snapshot) ([]beneficiary, error) {
-	kept, err := stored.Row[erasedPart](s.tx, table.ErasedCounts, domain.NodeOwner, month)
+	kept, err := erasedCountsTable.Row(s.tx, domain.NodeOwner, month)
 	if err != nil {
 		return nil, err
 	}
@@ -243,7 +245,7 @@ func (svc *Service) takeOutOfCount(tx domain.Tx, cases []domain.CaseID) (_ *memo
 		}
 		m.replace(id, d)
 		found = true
-		if err := tx.Put(table.CountedAsErased, string(id), string(id), true); err != nil {
+		if err := countedAsErasedTable.Put(tx, id, id, true); err != nil {
 			return nil, false, err
 		}
 		if err := partner.EndReferralsOf(tx, id, svc.now()); err != nil {
@@ -252,6 +254,8 @@ func (svc *Service) takeOutOfCount(tx domain.Tx, cases []domain.CaseID) (_ *memo
 	}
 	return m, found, nil
 }
+
+var countedAsErasedTable = stored.Table[bool]{Name: table.CountedAsErased}
 
 // keepShares writes what the cases of m add today to each month, quarter and year, signed or not.
 func (svc *Service) keepShares(tx domain.Tx, m *memory, cases []domain.CaseID, began domain.Day) error {
@@ -299,7 +303,7 @@ func (s *session) keepShare(tx domain.Tx, period Period, cases []domain.CaseID, 
 		began = signed[len(signed)-1].Report.Began
 	}
 	kept := erasedPart{peopleLists: newLists()}
-	if _, err := tx.Get(table.ErasedCounts, domain.NodeOwner, string(period), &kept); err != nil {
+	if _, err := erasedCountsTable.Get(tx, domain.NodeOwner, period, &kept); err != nil {
 		return err
 	}
 	placeholder := unusedPlaceholder(append(listsOfAll(signed), kept)...)
@@ -313,7 +317,7 @@ func (s *session) keepShare(tx domain.Tx, period Period, cases []domain.CaseID, 
 		return nil
 	}
 	kept.Recounted = append(kept.Recounted, placeholder)
-	return tx.Put(table.ErasedCounts, domain.NodeOwner, string(period), kept)
+	return erasedCountsTable.Put(tx, domain.NodeOwner, period, kept)
 }
 
 // addShare appends what the cases of the session add to a period.
@@ -346,7 +350,7 @@ func anonymiseRevisions(
 		}
 		found = true
 		t, row := revisionRow(period, i+1)
-		if err := tx.Put(t, domain.NodeOwner, row, signed[i]); err != nil {
+		if err := t.Put(tx, domain.NodeOwner, row, signed[i]); err != nil {
 			return false, err
 		}
 	}
@@ -364,7 +368,7 @@ func anonymiseSigned(tx domain.Tx, people ...[]domain.CaseID) error {
 		if err != nil {
 			return err
 		}
-		kept, err := stored.Row[erasedPart](tx, table.ErasedCounts, domain.NodeOwner, period)
+		kept, err := erasedCountsTable.Row(tx, domain.NodeOwner, period)
 		if err != nil {
 			return err
 		}
@@ -378,29 +382,21 @@ func anonymiseSigned(tx domain.Tx, people ...[]domain.CaseID) error {
 	return nil
 }
 
-const earlierErasuresRow = "erased out of reports"
-
-// anonymiseEarlierErasures is for those of 0.7 and earlier, which left their cases in signed reports as corrections.
-func (svc *Service) anonymiseEarlierErasures(ctx context.Context) error {
+// AnonymiseEarlierErasures is for those of 0.7 and earlier, which left their cases in signed reports as corrections.
+// It reports whether anybody was erased.
+func (*Service) AnonymiseEarlierErasures(tx domain.Tx) (found bool, err error) {
 	var people [][]domain.CaseID
-	err := svc.cfg.Store.View(func(tx domain.Tx) error {
-		if isDone, err := stored.Row[bool](tx, table.Settings, domain.NodeOwner, earlierErasuresRow); err != nil || isDone {
-			return err
+	err = privacy.ErasuresTable.Each(tx, domain.NodeOwner, "", func(_ string, e privacy.Erasure) error {
+		if !e.Done.IsZero() {
+			people = append(people, e.Cases)
 		}
-		return stored.Each(tx, table.Erasures, domain.NodeOwner, "", func(_ string, e privacy.Erasure) error {
-			if !e.Done.IsZero() {
-				people = append(people, e.Cases)
-			}
-			return nil
-		})
+		return nil
 	})
-	if err != nil || len(people) == 0 {
-		return err
+	if err != nil {
+		return false, err
 	}
-	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		if err := anonymiseSigned(tx, people...); err != nil {
-			return err
-		}
-		return tx.Put(table.Settings, domain.NodeOwner, earlierErasuresRow, true)
-	})
+	if len(people) == 0 {
+		return false, nil
+	}
+	return true, anonymiseSigned(tx, people...)
 }

@@ -6,8 +6,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -46,13 +44,13 @@ type span struct {
 }
 
 // fill reads the other rows of the case, and keeps those that are this balai's work.
-func (k *marker) fill(tx domain.Tx, keeps map[table.Name]bool, self domain.BalaiCode) error {
-	if err := k.readHistory(tx, keeps, self); err != nil {
+func (k *marker) fill(tx domain.Tx, self domain.BalaiCode) error {
+	if err := k.readHistory(tx, self); err != nil {
 		return err
 	}
 	k.inCare = k.timesInCare()
-	err := cmp.Or(k.readNotes(tx), k.readTeam(tx), k.readFirstNIK(tx), k.readCare(tx, keeps))
-	if err != nil || !keeps[table.FormSheets] {
+	err := cmp.Or(k.readNotes(tx), k.readTeam(tx), k.readFirstNIK(tx), k.readCare(tx, nil))
+	if err != nil {
 		return err
 	}
 	k.functioning, err = measures(tx, k.c.ID, k.own, k.assessment)
@@ -60,7 +58,7 @@ func (k *marker) fill(tx domain.Tx, keeps map[table.Name]bool, self domain.Balai
 }
 
 // readHistory finds out who the person is, and when they were a beneficiary here.
-func (k *marker) readHistory(tx domain.Tx, keeps map[table.Name]bool, self domain.BalaiCode) error {
+func (k *marker) readHistory(tx domain.Tx, self domain.BalaiCode) error {
 	rows, err := readSteps(tx, k.c.ID)
 	if err != nil {
 		return err
@@ -73,7 +71,7 @@ func (k *marker) readHistory(tx domain.Tx, keeps map[table.Name]bool, self domai
 		}
 	}
 	k.firstAssessed = firstAssessment(rows, k.own)
-	again, err := k.readPerson(tx, keeps)
+	again, err := k.readPerson(tx)
 	if err != nil {
 		return err
 	}
@@ -83,7 +81,7 @@ func (k *marker) readHistory(tx domain.Tx, keeps map[table.Name]bool, self domai
 }
 
 // readPerson also reports whether the person was here under an earlier case.
-func (f *caseFacts) readPerson(tx domain.Tx, keeps map[table.Name]bool) (again bool, _ error) {
+func (f *caseFacts) readPerson(tx domain.Tx) (again bool, _ error) {
 	all, err := domain.EpisodesIncludingConfidential(tx, f.c)
 	if err != nil {
 		return false, err
@@ -112,32 +110,33 @@ func (f *caseFacts) readPerson(tx domain.Tx, keeps map[table.Name]bool) (again b
 		}
 	}
 	again = first != f.c.ID
-	if !again && keeps[table.Decisions] {
+	f.one = f.p.ID
+	if decisions, err := all.Decisions(tx, nil); len(decisions) == 0 { // no record was joined, as for most people
+		return again, cmp.Or(err, unread)
+	}
+	if !again {
 		again, err = bornJoined(tx, all, known, f.p)
 	}
-	return again, cmp.Or(err, unread, f.findJoined(tx, keeps))
+	return again, cmp.Or(err, unread, f.findJoined(tx))
 }
 
 func (f *caseFacts) readNotes(tx domain.Tx) error {
-	all, err := stored.Rows[domain.Note](tx, table.Notes, f.c.ID)
+	all, err := domain.NotesTable.Rows(tx, f.c.ID)
 	corrected := domain.Corrections(all)
 	f.notes = slices.DeleteFunc(all, func(n domain.Note) bool { return corrected[n.ID] != "" || !f.own.counts(n.Balai, n.Handoff) })
 	return err
 }
 
 func (f *caseFacts) readTeam(tx domain.Tx) error {
-	present, err1 := stored.Rows[access.TeamMember](tx, table.Teams, f.c.ID)
-	past, err2 := stored.Rows[access.TeamMember](tx, table.PastTeams, f.c.ID)
+	present, err1 := access.TeamsTable.Rows(tx, f.c.ID)
+	past, err2 := access.PastTeamsTable.Rows(tx, f.c.ID)
 	f.team = slices.Concat(present, past)
 	return cmp.Or(err1, err2)
 }
 
 // findJoined lets records that were joined count as one person. A secret case counts with an ordinary
 // one, and does not make two ordinary ones into one: the figure would tell of it.
-func (f *caseFacts) findJoined(tx domain.Tx, keeps map[table.Name]bool) error {
-	if f.one = f.p.ID; !keeps[table.Decisions] {
-		return nil
-	}
+func (f *caseFacts) findJoined(tx domain.Tx) error {
 	all, err := domain.CasesIncludingConfidential(tx, f.c)
 	episodes := len(f.others)
 	for _, c := range all {

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/refdata"
 )
 
@@ -293,6 +295,8 @@ type Entries struct {
 	By      domain.UserID     `json:"by,omitempty"`
 	At      time.Time         `json:"at,omitzero"`
 }
+
+var reportEntriesTable = stored.Table[Entries]{Name: table.ReportEntries}
 
 // Check returns what is wrong with e. A number must be one, and not negative;
 // percent may be more than 100: a budget can be overspent.

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -32,7 +30,7 @@ const FunctioningScore = functioningScore
 // first. One assessment alone says nothing of a change and is not looked at. A report is the same
 // for every reader, so it leaves out a score that counts a confidential answer.
 func measures(tx domain.Tx, id domain.CaseID, own ownWork, history forms.History) ([]measure, error) {
-	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
+	sheets, err := forms.FormSheetsTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +41,7 @@ func measures(tx domain.Tx, id domain.CaseID, own ownWork, history forms.History
 	if len(sheets) < 2 {
 		return nil, nil
 	}
-	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, id)
+	answers, err := forms.FormAnswersTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}

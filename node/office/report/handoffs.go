@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
@@ -35,6 +36,8 @@ type handoffRow struct {
 	Erased bool `json:"erased"`
 }
 
+var handoffsTable = stored.ReadOnly[handoffRow]{Name: table.Handoffs}
+
 func factsOfHandoff(row handoffRow) *handoffFacts {
 	h := row.Handoff
 	if row.Erased {
@@ -55,7 +58,7 @@ func (h *handoffFacts) decided() time.Time {
 
 // handoffsIn returns the handoffs that matter to a month, by id.
 func (svc *Service) handoffsIn(tx domain.Tx, p period) ([]*handoffFacts, error) {
-	list, err := svc.handoffs.Select(tx, table.Handoffs, factsOfHandoff, func(h *handoffFacts) bool {
+	list, err := svc.handoffs.Select(tx, handoffsTable, factsOfHandoff, func(h *handoffFacts) bool {
 		return !h.Merger && !h.InError && h.Created.Before(p.until) && (h.Ended.IsZero() || !h.Ended.Before(p.from))
 	})
 	slices.SortFunc(list, func(a, b *handoffFacts) int { return cmp.Compare(a.ID, b.ID) })

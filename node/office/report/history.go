@@ -15,12 +15,12 @@ import (
 
 // readSteps returns all steps of a case. A closure that a reopening followed has its reason in Words.
 func readSteps(tx domain.Tx, id domain.CaseID) ([]domain.HistoryEntry, error) {
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, id)
+	steps, err := domain.StepsTable.Rows(tx, id)
 	if err != nil || !slices.ContainsFunc(steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasReopened }) {
 		return steps, err
 	}
 	// Earlier releases kept the reason only among the changed fields.
-	rows, err := stored.Rows[feature.StepChanges](tx, table.Steps, id)
+	rows, err := stepChangesTable.Rows(tx, id)
 	for i, row := range rows {
 		for _, line := range row.Changes {
 			if reason, found := strings.CutPrefix(line, "Keadaan kasus: ditutup, "); found {
@@ -30,6 +30,8 @@ func readSteps(tx domain.Tx, id domain.CaseID) ([]domain.HistoryEntry, error) {
 	}
 	return steps, err
 }
+
+var stepChangesTable = stored.ReadOnly[feature.StepChanges]{Name: table.Steps}
 
 // eventsOf returns the steps that happened to the person, oldest first, without those that only corrected the file.
 // The Words of a closure are its reason.

@@ -3,10 +3,11 @@ package report
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/forms"
 	"serasi/node/platform/memindex"
 )
@@ -38,34 +39,35 @@ func (svc *Service) NewLoader(tx domain.Tx) *Loader {
 	if err == nil {
 		m.assessment, err = forms.HistoryOf(tx, forms.Assessment)
 	}
-	if err == nil {
-		_, err = m.follow(tx) // the store remembers writes from here on
+	erased, erasedErr := erasedCountsTable.Row(tx, domain.NodeOwner, firstEntryRow)
+	for _, t := range erased.Tables { // the pass sees only the records that are left
+		m.keeps[t] = true
 	}
-	return &Loader{svc: svc, loaded: m, words: map[string]string{}, err: err}
+	m.follower.Begin(tx)
+	for _, t := range careTables {
+		m.moment.Written(tx, t, func(_, _ string) {}) // the store remembers writes from here on
+	}
+	return &Loader{svc: svc, loaded: m, words: map[string]string{}, err: cmp.Or(err, erasedErr)}
 }
 
 // Part returns the report's share of the pass.
 func (l *Loader) Part() *memindex.Part {
 	m := l.loaded
-	rules := &memory{zone: m.zone, balai: m.balai, horizon: m.horizon, calendar: m.calendar, assessment: m.assessment}
-	rules.keeps = map[table.Name]bool{}
-	for _, t := range careTables {
-		rules.keeps[t] = true // which tables are empty is known only after the pass
-	}
 	return memindex.Source[caseSummary]{
 		Inputs: []any{m.balai, m.calendar, m.assessment},
 		Reader: func(tx domain.Tx) (func(memindex.Owner) (*caseSummary, error), error) {
-			return func(o memindex.Owner) (*caseSummary, error) { return rules.summaryOf(tx, o) }, l.err
+			return func(o memindex.Owner) (*caseSummary, error) { return m.summaryOf(tx, o) }, l.err
 		},
-		Add:    l.add,
-		Failed: func(string, error) { l.failed = true },
+		Follower: m.follower,
+		Add:      l.add,
+		Failed:   func(string, error) { l.failed = true },
 	}.Part()
 }
 
 func (m *memory) summaryOf(tx domain.Tx, o memindex.Owner) (s *caseSummary, err error) {
 	s = new(caseSummary)
 	for i, t := range careTables {
-		found, err := memindex.HasRows(tx, t, o.ID)
+		found, err := stored.HasRows(tx, t, o.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -136,8 +138,8 @@ func (l *Loader) Finish(tx domain.Tx) {
 	slices.SortFunc(loaded.cases, func(a, b *digest) int { return cmp.Compare(a.id, b.id) })
 	m.forget()
 	m.moment, m.horizon, m.calendar, m.assessment = loaded.moment, loaded.horizon, loaded.calendar, loaded.assessment
-	m.keeps, m.cases, m.hasOlderCases = loaded.keeps, loaded.cases, loaded.hasOlderCases
-	if caughtUp, err := m.follow(tx); err != nil || !caughtUp {
+	m.keeps, m.cases, m.hasOlderCases, m.follower = loaded.keeps, loaded.cases, loaded.hasOlderCases, loaded.follower
+	if stale, all := m.follower.Stale(tx, time.Time{}); all || m.readChanged(tx, stale) != nil {
 		m.forget()
 	}
 }

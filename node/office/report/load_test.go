@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/care"
 	"serasi/node/office/report"
 	"serasi/node/platform/memindex"
 )
@@ -82,6 +83,18 @@ func TestWhatChangesDuringALoadIsCounted(t *testing.T) {
 		t.Error("the erased case is in memory")
 	}
 	w.figure("2026-01", "close", 1)
+}
+
+func TestAKindOfRecordThatOnlyAnErasedPersonHadIsStillCountedAfterAStart(t *testing.T) {
+	w := newWorld(t)
+	erased := w.client()
+	w.client()
+	service := care.Service{Day: "2026-01-15", Component: "K1", Activity: "bantuan", Base: "residensial", Item: "kasur", Value: 50_000}
+	_, err := w.cases.Care().Services.Add(t.Context(), worker, erased.ID, service)
+	w.must(err)
+	w.erase(erased)
+	w.desk = w.startedService(w.db)
+	w.showsAFreshCount()
 }
 
 // startedService is newService after a start.

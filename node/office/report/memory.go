@@ -18,13 +18,6 @@ import (
 	"serasi/node/domain/forms"
 )
 
-// caseTables are all tables that a digest is made of. A table that is missing here would leave
-// reports stale.
-var caseTables = append([]table.Name{
-	table.Cases, table.Persons, table.Steps, table.Notes, table.FormAnswers, table.Teams, table.PastTeams, table.Retractions,
-	table.FormsThere, table.CountedAsErased,
-}, careTables...)
-
 // memory is what a Service keeps between requests. Whoever asks holds the lock while counting, so
 // those who ask at the same time wait and find the month counted.
 type memory struct {
@@ -33,7 +26,8 @@ type memory struct {
 
 	damaged func() int
 
-	mu         sync.Mutex      // guards all below
+	mu         sync.Mutex // guards all below
+	follower   *rowcache.Follower
 	moment     rowcache.Moment // up to which cases is current; zero before the first reading
 	horizon    monthNumber     // the first month that cases can count
 	calendar   care.Calendar
@@ -42,7 +36,7 @@ type memory struct {
 	cases      []*digest           // by id
 	people     [][]*digest         // the cases of each beneficiary; nil after one of them changed
 	reports    map[monthRange]keptReport
-	signed     map[Month]*snapshot
+	signed     map[Month]keptSnapshot
 
 	hasOlderCases bool      // some were over at the horizon
 	firstEntered  dayNumber // the earliest of cases; zero after one of them changed
@@ -50,17 +44,22 @@ type memory struct {
 
 type keptReport struct {
 	report Report
-	basis  rowcache.Basis // the tables beside caseTables
+	basis  rowcache.Basis // what it read beside the digests
 
 	firstEntry dayNumber
 	counted    domain.Day // deadlines pass in a period that is running
+}
+
+type keptSnapshot struct {
+	snapshot *snapshot
+	basis    rowcache.Basis
 }
 
 // keptMonths bounds the counted months in memory, and the signed ones.
 const keptMonths = MaxMonths + TrendMonths
 
 func (svc *Service) newMemory() *memory {
-	return &memory{zone: svc.cfg.Zone, balai: svc.cfg.Balai, damaged: svc.cfg.Damaged}
+	return &memory{zone: svc.cfg.Zone, balai: svc.cfg.Balai, damaged: svc.cfg.Damaged, follower: &rowcache.Follower{Owners: table.Cases}}
 }
 
 // unlessLost drops the error of a case that the store knows to be damaged. Each report then says that it lacks cases.
@@ -96,13 +95,13 @@ func (svc *Service) counting(ctx context.Context, tx domain.Tx, earliest Month, 
 		m.forget()
 		return fmt.Errorf("read the cases: %w", err)
 	}
-	return f(&session{svc: svc, memory: m, tx: rowcache.Noting(tx)})
+	return f(&session{svc: svc, memory: m, tx: rowcache.Track(tx)})
 }
 
 func (m *memory) forget() {
 	m.moment, m.cases, m.people = 0, nil, nil
 	m.hasOlderCases, m.firstEntered = false, 0
-	m.keeps, m.reports, m.signed = map[table.Name]bool{}, map[monthRange]keptReport{}, map[Month]*snapshot{}
+	m.keeps, m.reports, m.signed = map[table.Name]bool{}, map[monthRange]keptReport{}, map[Month]keptSnapshot{}
 }
 
 // Prepare reads and counts what the list of months needs, so that whoever asks next need not wait. Whoever
@@ -144,95 +143,80 @@ func (m *memory) catchUp(ctx context.Context, tx domain.Tx, horizon monthNumber,
 		assessment = m.assessment
 	}
 	if m.moment == 0 || m.horizon > horizon || !reflect.DeepEqual(calendar, m.calendar) || !reflect.DeepEqual(assessment, m.assessment) {
-		m.forget()
+		m.follower.Reset()
 	}
-	if caughtUp, err := m.follow(tx); err != nil || caughtUp {
-		return err
+	if stale, all := m.follower.Stale(tx, time.Time{}); !all {
+		return m.readChanged(tx, stale)
 	}
 	m.forget()
-	m.moment, m.horizon, m.calendar, m.assessment = rowcache.MomentOf(tx), horizon, calendar, assessment
-	for _, t := range careTables {
-		if err := m.noteKept(tx, t, ""); err != nil {
-			return err
-		}
+	m.horizon, m.calendar, m.assessment = horizon, calendar, assessment
+	if err := m.noteKept(tx); err != nil {
+		return err
 	}
 	return m.readAll(ctx, tx)
 }
 
-// follow reads the cases again that were written since m.moment. It does nothing if there is no such
-// moment or the store no longer knows them all; the store remembers writes from then on.
-func (m *memory) follow(tx domain.Tx) (caughtUp bool, err error) {
-	if m.moment != 0 && rowcache.MomentOf(tx) < m.moment {
-		return true, nil
+// noteKept looks for each kind of record that was written since m.moment whether the balai has any, and moves m.moment on.
+func (m *memory) noteKept(tx domain.Tx) error {
+	if rowcache.MomentOf(tx) <= m.moment && m.moment != 0 {
+		return nil
 	}
-	known, changed, lastWriter := true, map[domain.CaseID]bool{}, map[table.Name]string{}
-	for _, t := range caseTables {
-		known = m.moment.Written(tx, t, func(owner, _ string) { changed[domain.CaseID(owner)], lastWriter[t] = true, owner }) && known
-	}
-	known = m.moment.Written(tx, table.ReportRevisions, func(_, _ string) { clear(m.signed) }) && known
-	if known = m.moment.Written(tx, table.Reports, func(_, month string) { delete(m.signed, Month(month)) }) && known; !known {
-		return false, nil
-	}
-	m.moment = rowcache.MomentOf(tx)
 	for _, t := range careTables {
-		if owner, written := lastWriter[t]; written {
-			if err := m.noteKept(tx, t, owner); err != nil {
-				return false, err
-			}
+		lastWriter := ""
+		if m.moment.Written(tx, t, func(owner, _ string) { lastWriter = owner }) && lastWriter == "" {
+			continue
+		}
+		kept, err := hasOrHadRows(tx, t, lastWriter)
+		if m.unlessLost(err) != nil {
+			return err
+		}
+		if err == nil && kept != m.keeps[t] {
+			m.keeps[t] = kept
+			clear(m.reports)
 		}
 	}
-	return true, m.readChanged(tx, changed)
-}
-
-// noteKept looks whether the balai has records of a kind, first under the likely owner.
-func (m *memory) noteKept(tx domain.Tx, t table.Name, likely string) error {
-	kept, err := hasOrHadRows(tx, t, likely)
-	if err == nil && kept != m.keeps[t] {
-		m.keeps[t] = kept
-		clear(m.reports)
-	}
-	return m.unlessLost(err)
+	m.moment = rowcache.MomentOf(tx)
+	return nil
 }
 
 func (m *memory) readAll(ctx context.Context, tx domain.Tx) error {
 	var room slabs
-	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	tracker := rowcache.Track(tx)
+	err := domain.CasesTable.ScanAll(tx, func(owner, _ string, decode func(*domain.Case) error) (bool, error) {
 		var c domain.Case
 		if err := cmp.Or(ctx.Err(), decode(&c)); err != nil {
 			return false, err
 		}
-		d, err := m.read(tx, c)
-		if d != nil {
-			m.cases = append(m.cases, room.copy(*d))
-		}
+		err := m.follower.Derive(tracker, rowcache.Key{Owner: owner}, func() error {
+			d, err := m.read(tracker, c)
+			if d != nil {
+				m.cases = append(m.cases, room.copy(*d))
+			}
+			return err
+		})
 		return true, m.unlessLost(err)
 	})
 	slices.SortFunc(m.cases, func(a, b *digest) int { return cmp.Compare(a.id, b.id) })
 	return err
 }
 
-func (m *memory) readChanged(tx domain.Tx, changed map[domain.CaseID]bool) error {
-	if len(changed) == 0 {
-		return nil
-	}
-	for _, d := range m.cases {
-		if slices.ContainsFunc(d.others, func(id domain.CaseID) bool { return changed[id] }) {
-			changed[d.id] = true
-		}
-	}
-	delete(changed, domain.NodeOwner)
-	for id := range changed {
+func (m *memory) readChanged(tx domain.Tx, stale []rowcache.Key) error {
+	tracker := rowcache.Track(tx)
+	for _, key := range stale {
 		var d *digest
-		c, err := domain.CaseOf(tx, id)
-		if err == nil {
-			d, err = m.read(tx, c)
-		}
+		err := m.follower.Derive(tracker, key, func() error {
+			c, err := domain.CaseOf(tracker, domain.CaseID(key.Owner))
+			if err == nil {
+				d, err = m.read(tracker, c)
+			}
+			return err
+		})
 		if m.unlessLost(err) != nil && !errors.Is(err, domain.NotFound) {
 			return err
 		}
-		m.replace(id, d)
+		m.replace(domain.CaseID(key.Owner), d)
 	}
-	return nil
+	return m.noteKept(tx)
 }
 
 // replace puts d, or nothing, in the place of a case, and drops the months that this changes.

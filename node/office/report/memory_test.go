@@ -241,3 +241,24 @@ func TestMoreWritesThanTheStoreRemembers(t *testing.T) {
 	w.figure("2026-01", "sent", 1)
 	w.figure("2026-01", "incidents", 1)
 }
+
+func TestAPlantedReadOfANewTableIsFollowed(t *testing.T) {
+	t.Cleanup(report.PlantRead(table.Waivers))
+	w := newWorld(t)
+	counted := w.serve(w.open("P", "1960", domain.Intake{}))
+	other := w.serve(w.open("L", "1970", domain.Intake{}))
+	leaveOut := func(c domain.Case) {
+		w.put(func(tx domain.Tx) error { return tx.Put(table.Waivers, string(c.ID), string(c.ID), true) })
+	}
+	w.figure("2026-01", "close", 2)
+	leaveOut(counted)
+	w.figure("2026-01", "close", 1)
+
+	w.load(w.newService(w.db))
+	w.desk = w.newService(w.db)
+	if stats := w.load(w.desk); stats.Derived > 0 {
+		t.Fatalf("%d cases did not come from the checkpoint", stats.Derived)
+	}
+	leaveOut(other)
+	w.figure("2026-01", "close", 0)
+}

@@ -8,7 +8,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/office/report"
@@ -226,7 +225,7 @@ func TestADeathBeforeTheArrivalCountsAtOneBalai(t *testing.T) {
 			w.step(&c, "2026-01-18 10:00", domain.Open, domain.HistoryEntry{What: domain.WasReceived, Stage: domain.Planning})
 			w.did(w.cases.RecordDeath(t.Context(), worker, c.ID, caseload.DeathReport{Day: "2026-01-17"}))
 			w.put(func(tx domain.Tx) error {
-				steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+				steps, err := domain.StepsTable.Rows(tx, c.ID)
 				if err != nil {
 					return err
 				}

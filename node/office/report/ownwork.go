@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -58,6 +56,6 @@ func cameHere(tx domain.Tx, c domain.Case, balai domain.BalaiCode) (bool, error)
 	if c.State != domain.Arriving && c.State != domain.HandedOver {
 		return true, nil
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	return slices.ContainsFunc(steps, func(s domain.HistoryEntry) bool { return s.Balai == balai && s.Dated() }), err
 }

@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
@@ -23,7 +22,7 @@ func (w *world) arriving() domain.Case {
 	const day, sender = "2026-01-15", "TMG"
 	c := w.client()
 	w.put(func(tx domain.Tx) error {
-		steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+		steps, err := domain.StepsTable.Rows(tx, c.ID)
 		for _, s := range append(steps, domain.HistoryEntry{ID: w.id(), What: domain.WasMoved, Stage: domain.Planning, At: w.now}) {
 			s.Balai = sender
 			err = errors.Join(err, tx.Put(table.Steps, string(c.ID), s.ID, s))
@@ -113,7 +112,7 @@ func TestAScoreIsComparableWhileItsQuestionsAreUnchanged(t *testing.T) {
 			own.Balai = "TMG"
 			tt.change(&own.Sections[slices.IndexFunc(own.Sections, func(s forms.Section) bool { return s.Key == "keberfungsian" })])
 			w.put(func(tx domain.Tx) error {
-				sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, c.ID)
+				sheets, err := forms.FormSheetsTable.Rows(tx, c.ID)
 				sheets[1].Form = own.Ref()
 				return errors.Join(err, tx.Put(table.FormSheets, string(c.ID), string(sheets[1].ID), sheets[1]),
 					tx.Put(table.FormsThere, string(c.ID), string(own.Ref()), own))

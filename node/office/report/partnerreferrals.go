@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/partnerintake"
 )
@@ -22,7 +20,7 @@ func readPartnerReferrals(tx domain.Tx) (map[string][]partner.ReferralTimes, err
 		return nil, err
 	}
 	var got []partner.ReferralTimes
-	err = stored.Each(tx, table.PartnerReferralCards, domain.NodeOwner, "", func(_ string, k partnerintake.Card) error {
+	err = partnerintake.PartnerReferralCardsTable.Each(tx, domain.NodeOwner, "", func(_ string, k partnerintake.Card) error {
 		times := partner.ReferralTimes{Sent: k.Sent}
 		switch k.State {
 		case partnerintake.Sent:

@@ -92,7 +92,7 @@ func (w *world) wantNoTraceOf(c domain.Case) {
 	w.Helper()
 	for _, t := range []table.Name{table.Reports, table.ReportRevisions, table.ErasedCounts, table.CountedAsErased} {
 		w.must(w.db.View(func(tx domain.Tx) error {
-			return stored.All(tx, t, func(_, id string, row any) error {
+			return stored.As[any](t).All(tx, func(_, id string, row any) error {
 				if text := fmt.Sprint(id, row); strings.Contains(text, string(c.ID)) || strings.Contains(text, string(c.Person)) {
 					w.Errorf("%s still points to the erased person", t)
 				}
@@ -219,7 +219,10 @@ func TestAnErasureByAnEarlierReleaseIsNoCorrection(t *testing.T) {
 	w.put(func(tx domain.Tx) error {
 		return tx.Put(table.Erasures, domain.NodeOwner, "1", privacy.Erasure{Cases: []domain.CaseID{c.ID}, Done: w.now})
 	})
-	w.must(feature.TableHooksOf(w.desk).Mend(t.Context()))
+	w.put(func(tx domain.Tx) error {
+		_, err := w.desk.AnonymiseEarlierErasures(tx)
+		return err
+	})
 	w.wantAsBefore(january)
 	w.wantNoTraceOf(c)
 	w.erase(erasedToday) // the earlier person keeps the signed share beside this one's

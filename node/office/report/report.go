@@ -65,19 +65,19 @@ func readRegisters(tx domain.Tx) (s dataset, err error) {
 	if s.referrals, err = readPartnerReferrals(tx); err != nil {
 		return s, err
 	}
-	if s.houses, err = stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner); err != nil {
+	if s.houses, err = care.HousesTable.Rows(tx, domain.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.partners, err = stored.Rows[partner.Partner](tx, table.Partners, domain.NodeOwner); err != nil {
+	if s.partners, err = partner.PartnersTable.Rows(tx, domain.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.breaches, err = stored.Rows[privacy.Breach](tx, table.Incidents, domain.NodeOwner); err != nil {
+	if s.breaches, err = privacy.IncidentsTable.Rows(tx, domain.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.staff, err = stored.Rows[registers.Staff](tx, table.Staff, domain.NodeOwner); err != nil {
+	if s.staff, err = registers.StaffTable.Rows(tx, domain.NodeOwner); err != nil {
 		return s, err
 	}
-	s.complaints, err = stored.Rows[registers.Complaint](tx, table.Complaints, domain.NodeOwner)
+	s.complaints, err = registers.ComplaintsTable.Rows(tx, domain.NodeOwner)
 	return s, err
 }
 
@@ -138,7 +138,7 @@ func (s *session) count(whole, p period) (tallies, []beneficiary, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	handoffs, err := s.svc.handoffsIn(s.tx.Tx, p)
+	handoffs, err := s.svc.handoffsIn(s.tx, p)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -19,26 +19,26 @@ func (r Report) Revision() int { return len(r.Earlier) + 1 }
 
 // revisionRow says where a signed report is stored. Its figures are never written twice.
 // Tasks and national totals take each row of table.Reports for a month, so all else has a table of its own.
-func revisionRow(period Period, revision int) (table.Name, string) {
+func revisionRow(period Period, revision int) (stored.Table[snapshot], string) {
 	if revision == 1 && period.Length() == OneMonth {
-		return table.Reports, string(period)
+		return reportsTable, string(period)
 	}
-	return table.ReportRevisions, fmt.Sprintf("%s/%03d", period, revision)
+	return revisionsTable, fmt.Sprintf("%s/%03d", period, revision)
 }
 
 // snapshotOf returns the newest signed revision of a period, or nil.
 func snapshotOf(tx domain.Tx, period Period) (*snapshot, error) {
 	t, row := revisionRow(period, 1)
 	prefix := string(period) + "/"
-	err := tx.Each(table.ReportRevisions, domain.NodeOwner, prefix, func(id string, _ func(any) error) (bool, error) {
+	err := stored.EachID(tx, table.ReportRevisions, domain.NodeOwner, prefix, func(id string) (bool, error) {
 		ofPeriod := strings.HasPrefix(id, prefix)
 		if ofPeriod {
-			t, row = table.ReportRevisions, id
+			t, row = revisionsTable, id
 		}
 		return ofPeriod, nil
 	})
 	var s snapshot
-	found, unread := tx.Get(t, domain.NodeOwner, row, &s)
+	found, unread := t.Get(tx, domain.NodeOwner, row, &s)
 	if err := cmp.Or(err, unread); err != nil {
 		return nil, fmt.Errorf("read a signed report: %w", err)
 	}
@@ -52,7 +52,7 @@ func snapshotOf(tx domain.Tx, period Period) (*snapshot, error) {
 func signedPeriods(tx domain.Tx) (map[Period]bool, error) {
 	periods := map[Period]bool{}
 	for _, t := range []table.Name{table.Reports, table.ReportRevisions} {
-		err := tx.Each(t, domain.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+		err := stored.EachID(tx, t, domain.NodeOwner, "", func(id string) (bool, error) {
 			period, _, _ := strings.Cut(id, "/")
 			periods[Period(period)] = true
 			return true, nil
@@ -69,7 +69,7 @@ func revisionsOf(tx domain.Tx, period Period) (all []snapshot, err error) {
 	for {
 		var s snapshot
 		t, row := revisionRow(period, len(all)+1)
-		found, err := tx.Get(t, domain.NodeOwner, row, &s)
+		found, err := t.Get(tx, domain.NodeOwner, row, &s)
 		if err != nil {
 			return nil, fmt.Errorf("read a signed report: %w", err)
 		}
@@ -109,7 +109,7 @@ func (svc *Service) AsSigned(ctx context.Context, by domain.Actor, period Period
 	}
 	err = svc.cfg.Read(ctx, by, domain.ReadReport, string(period), func(tx *domain.GuardedTx) error {
 		t, row := revisionRow(period, revision)
-		s, err := stored.Need[snapshot](tx, t, domain.NodeOwner, row, domain.NotFound.Because("there is no such signed report"))
+		s, err := t.Need(tx, domain.NodeOwner, row, domain.NotFound.Because("there is no such signed report"))
 		r = s.Report.forReader(by)
 		r.Signed = &s.Signature
 		return err

@@ -7,14 +7,13 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/table"
 )
 
 // A session counts months for one request, while it holds the lock of the memory.
 type session struct {
 	*memory
 	svc       *Service
-	tx        rowcache.Reads
+	tx        *rowcache.Tracker
 	registers *dataset // read when the first month is counted
 }
 
@@ -53,7 +52,7 @@ func (s *session) report(month Month) (Report, error) {
 	p := s.period(month)
 	kept, found := s.reports[p.months()]
 	isOfToday := kept.report.Over || kept.counted == p.today
-	if !found || !isOfToday || kept.firstEntry != s.firstEntry() || !kept.basis.Holds(s.tx.Tx) {
+	if !found || !isOfToday || kept.firstEntry != s.firstEntry() || !kept.basis.Holds(s.tx) {
 		now, err := s.sum(month)
 		if err != nil {
 			return Report{}, err
@@ -65,7 +64,7 @@ func (s *session) report(month Month) (Report, error) {
 		if len(s.reports) > keptMonths {
 			clear(s.reports)
 		}
-		basis := s.tx.Basis(table.Handoffs, table.Reports, table.ReportRevisions)
+		basis := s.tx.Basis()
 		kept = keptReport{report: signedOrLive(now, was), basis: basis, firstEntry: s.firstEntry(), counted: p.today}
 		s.reports[p.months()] = kept
 	}
@@ -93,10 +92,13 @@ func (r Report) clone() Report {
 
 // snapshot returns what was signed of a month, or nil. The caller must not change it.
 func (s *session) snapshot(month Month) (*snapshot, error) {
-	if was := s.signed[month]; was != nil {
-		return was, nil
+	if kept := s.signed[month]; kept.basis.Holds(s.tx) {
+		s.tx.Include(kept.basis)
+		return kept.snapshot, nil
 	}
-	was, err := snapshotOf(s.tx, month)
+	delete(s.signed, month)
+	tx := rowcache.Track(s.tx)
+	was, err := snapshotOf(tx, month)
 	if was == nil {
 		return nil, err
 	}
@@ -104,7 +106,7 @@ func (s *session) snapshot(month Month) (*snapshot, error) {
 		clear(s.signed)
 	}
 	was.shareStrings()
-	s.signed[month] = was
+	s.signed[month] = keptSnapshot{was, tx.Basis()}
 	return was, nil
 }
 

@@ -22,6 +22,11 @@ type snapshot struct {
 	Signature Signature     `json:"signature"`
 }
 
+var (
+	reportsTable   = stored.Table[snapshot]{Name: table.Reports}
+	revisionsTable = stored.Table[snapshot]{Name: table.ReportRevisions}
+)
+
 // Sign freezes the report of a period. hash is that of the figures the kepala
 // balai has seen: if they have changed since, the error is Conflict, as it is
 // for a period that is signed already or has not ended.
@@ -60,7 +65,7 @@ func (svc *Service) sign(
 			s.Report.Earlier = append(slices.Clone(was.Report.Earlier), was.Signature)
 		}
 		t, row := revisionRow(period, s.Report.Revision())
-		if err := tx.Put(t, domain.NodeOwner, row, s); err != nil {
+		if err := t.Put(tx, domain.NodeOwner, row, s); err != nil {
 			return fmt.Errorf("keep a signed report: %w", err)
 		}
 		return svc.tellAuditors(tx, by, period)
@@ -96,7 +101,7 @@ func (svc *Service) tellAuditors(tx domain.Tx, by domain.Actor, month Month) err
 	if svc.cfg.Notify == nil {
 		return nil
 	}
-	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	users, err := domain.UsersTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return err
 	}

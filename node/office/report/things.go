@@ -8,7 +8,6 @@ import (
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
@@ -32,39 +31,35 @@ func withNames(tx domain.Tx, things []Thing) ([]Thing, error) {
 // nameOf is "" for what is no longer there.
 func nameOf(tx domain.Tx, one Thing) (name string, err error) {
 	id, part, _ := strings.Cut(one.ID, "/")
-	get := func(t table.Name, into any) (err error) {
-		_, err = tx.Get(t, domain.NodeOwner, id, into)
-		return err
-	}
 	switch one.Kind {
 	case "bed":
 		var h care.Dormitory
-		err = get(table.Houses, &h)
+		_, err = care.HousesTable.Get(tx, domain.NodeOwner, id, &h)
 		b, _ := h.Bed(care.ID(part))
 		name = strings.Join(strings.Fields(h.Name+" "+b.Room+" "+b.Name), " ")
 	case "partner", "agreement":
 		var p partner.Partner
-		err = get(table.Partners, &p)
+		_, err = partner.PartnersTable.Get(tx, domain.NodeOwner, id, &p)
 		name = strings.TrimSpace(p.Name + " " + part)
 	case "staff":
 		var s registers.Staff
-		err = get(table.Staff, &s)
+		_, err = registers.StaffTable.Get(tx, domain.NodeOwner, id, &s)
 		name = s.Name
 	case "complaint":
 		var c registers.Complaint
-		err = get(table.Complaints, &c)
+		_, err = registers.ComplaintsTable.Get(tx, domain.NodeOwner, id, &c)
 		name = strings.TrimSpace(c.ID + " " + c.Topic)
 	case "trip":
 		var trip outreach.Trip
-		err = get(table.Trips, &trip)
+		_, err = outreach.TripsTable.Get(tx, domain.NodeOwner, id, &trip)
 		name = trip.Place
 	case "breach":
 		var b privacy.Breach
-		err = get(table.Incidents, &b)
+		_, err = privacy.IncidentsTable.Get(tx, domain.NodeOwner, id, &b)
 		name = strings.Join(b.Kinds, ", ")
 	case "handoff":
 		var h referral.Handoff
-		err = get(table.Handoffs, &h)
+		_, err = referral.HandoffsTable.Get(tx, domain.NodeOwner, id, &h)
 		name = string(h.From + " → " + h.To)
 	}
 	return name, err

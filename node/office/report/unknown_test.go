@@ -9,7 +9,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/office/report"
@@ -170,7 +169,7 @@ func TestADraftIsNoReassessment(t *testing.T) {
 	assess(w, c, "2026-02-16 09:00", "3")
 	w.figure("2026-02", "functioning", 100)
 	w.put(func(tx domain.Tx) error {
-		sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, c.ID)
+		sheets, err := forms.FormSheetsTable.Rows(tx, c.ID)
 		if err != nil {
 			return err
 		}

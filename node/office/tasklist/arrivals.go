@@ -11,7 +11,6 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/access"
 )
@@ -193,7 +192,7 @@ func (x *Index) showArrival(tx *domain.GuardedTx, by domain.Actor, a arrivingCas
 	if _, person.ReadsFile, err = tx.Listed(domain.AddToCase, c.ID); !person.ReadsFile {
 		return person, err
 	}
-	members, err := stored.Rows[care.Record[care.HouseholdMember]](tx, table.Members, c.ID)
+	members, err := care.MembersTable.Rows(tx, c.ID)
 	person.Family = len(care.OthersInFamily(domain.DayOf(now), p, members, referral.MaxHousehold))
 	return person, err
 }

@@ -17,20 +17,19 @@ import (
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
 const (
 	usualPage = 200
-	// DaysAhead is how many days ahead a task stands on the page of the day.
-	DaysAhead = 3
 	// restsAfter is how long a case lies untouched before it is a task.
 	restsAfter = 14 * 24 * time.Hour
 )
 
 // candidate is a thing that waits for somebody who asks.
 type candidate struct {
-	AssignedTask
+	todo.Task
 	on  subject
 	due *care.Due // of a task
 
@@ -172,13 +171,13 @@ func (x *Index) eachUnclassed() (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.unclassed {
-		list = append(list, candidate{AssignedTask: ofClass(k.on()), on: k.on()})
+		list = append(list, candidate{Task: ofClass(k.on()), on: k.on()})
 	}
 	return list
 }
 
 // ofClass is one of the cases that ofClasses counts.
-func ofClass(on subject) AssignedTask {
+func ofClass(on subject) todo.Task {
 	w := ofClasses(0)
 	w.Case, w.Path, w.Since = on.id, "/kasus/"+string(on.id)+"/rahasia", on.changed
 	return w
@@ -237,7 +236,7 @@ func addresseesOf(by domain.Actor) []addressee {
 // forWhom returns what waits for by now, as far as their name and their roles tell.
 func (x *Index) forWhom(by domain.Actor) (list []candidate) {
 	now := x.cfg.Clock()
-	soon := domain.DayOf(now.In(x.cfg.Zone)).Plus(DaysAhead)
+	soon := domain.DayOf(now.In(x.cfg.Zone)).Plus(todo.DaysAhead)
 	asked := addresseesOf(by)
 	for _, r := range x.temporaryRoles(by, now) {
 		asked = append(asked, addressee{role: r})
@@ -245,12 +244,12 @@ func (x *Index) forWhom(by domain.Actor) (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if w := ofClasses(len(x.unclassed)); w.Count > 0 && slices.ContainsFunc(w.For.Roles, func(r domain.Role) bool { return slices.Contains(by.Roles, r) }) {
-		list = append(list, candidate{AssignedTask: w})
+		list = append(list, candidate{Task: w})
 	}
 	if slices.Contains(by.Roles, domain.Head) {
 		list = append(list, x.ofDormitoriesWithoutGiver(now)...)
 		for _, w := range x.ofMonths(now) {
-			list = append(list, candidate{AssignedTask: w})
+			list = append(list, candidate{Task: w})
 		}
 	}
 	list = append(list, x.ofDecree(by, now)...)
@@ -262,22 +261,22 @@ func (x *Index) forWhom(by domain.Actor) (list []candidate) {
 			list = append(list, x.ofMissedContacts(k, by, now)...)
 		}
 		for _, w := range k.allTasks() {
-			if w.isShownAt(now) && (w.For.Not != by.User || by.User == "") && k.addresses(w.For, asked) {
-				list = append(list, candidate{AssignedTask: w, on: on, arrivedWith: group})
+			if w.IsShownAt(now) && (w.For.Not != by.User || by.User == "") && k.addresses(w.For, asked) {
+				list = append(list, candidate{Task: w, on: on, arrivedWith: group})
 			}
 		}
 		for _, w := range more.rounds.tasksFor(by.User, now) {
-			list = append(list, candidate{AssignedTask: w, on: on, house: more.rounds.foldsInto(w, now), arrivedWith: group})
+			list = append(list, candidate{Task: w, on: on, house: more.rounds.foldsInto(w, now), arrivedWith: group})
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.For == by.User && d.Due <= soon }) {
-			list = append(list, candidate{AssignedTask: x.task(d), on: on, due: &d})
+			list = append(list, candidate{Task: x.task(d), on: on, due: &d})
 		}
 		if on.lead == by.User && k.rests(now) {
-			resting := TaskItem{Kind: Resting, Case: on.id, Since: on.changed}
-			list = append(list, candidate{AssignedTask: AssignedTask{TaskItem: resting, For: Assignees{May: domain.Find}}, on: on})
+			resting := todo.TaskItem{Kind: Resting, Case: on.id, Since: on.changed}
+			list = append(list, candidate{Task: todo.Task{TaskItem: resting, For: todo.Assignees{May: domain.Find}}, on: on})
 		}
 	}
-	return foldGrants(foldRequests(list))
+	return foldGrants(x.foldByProviders(list))
 }
 
 // rests reports whether an open case has lain untouched for long. An imported file waits for its turn in the backlog instead,
@@ -297,7 +296,7 @@ func (k *kept) rests(now time.Time) bool {
 // is nobody else's business.
 func (x *Index) inCase(id domain.CaseID, duty access.Duty) (list []candidate) {
 	now := x.cfg.Clock()
-	soon := domain.DayOf(now.In(x.cfg.Zone)).Plus(DaysAhead)
+	soon := domain.DayOf(now.In(x.cfg.Zone)).Plus(todo.DaysAhead)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	rows := slices.AppendSeq([]row{rowOf(id)}, maps.Keys(x.about[id]))
@@ -314,13 +313,14 @@ func (x *Index) inCase(id domain.CaseID, duty access.Duty) (list []candidate) {
 			tasks = append(tasks, ofClass(on))
 		}
 		for _, w := range tasks {
-			if w.isShownAt(now) && !w.isOversight() {
-				w.Users, w.Roles = w.For.Users, slices.DeleteFunc(slices.Clone(w.For.Roles), func(r domain.Role) bool { return r == Deputy || r == OnDuty })
-				if slices.Contains(w.For.Roles, OnDuty) {
-					w.Users = x.staff.active(append(slices.Clone(w.Users), duty.Users...)...)
+			if w.IsShownAt(now) && !isOversight(w) {
+				w.Users = w.For.Users
+				w.Roles = slices.DeleteFunc(slices.Clone(w.For.Roles), func(r domain.Role) bool { return r == todo.Deputy || r == todo.OnDuty })
+				if slices.Contains(w.For.Roles, todo.OnDuty) {
+					w.Users = x.staff.Active(append(slices.Clone(w.Users), duty.Users...)...)
 				}
 				w.For.May = domain.ReadCase
-				list = append(list, candidate{AssignedTask: w, on: on})
+				list = append(list, candidate{Task: w, on: on})
 			}
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.Due <= soon }) {
@@ -328,7 +328,7 @@ func (x *Index) inCase(id domain.CaseID, duty access.Duty) (list []candidate) {
 			if d.For != "" {
 				w.Users = []domain.UserID{d.For}
 			}
-			list = append(list, candidate{AssignedTask: w, on: on, due: &d})
+			list = append(list, candidate{Task: w, on: on, due: &d})
 		}
 	}
 	return list
@@ -338,7 +338,7 @@ func (x *Index) inCase(id domain.CaseID, duty access.Duty) (list []candidate) {
 // place of the head, and whoever is on duty.
 func (x *Index) temporaryRoles(by domain.Actor, now time.Time) (roles []domain.Role) {
 	x.mu.Lock()
-	letters, cases := x.whom.has(addressee{role: Deputy}), x.whom.has(addressee{role: OnDuty})
+	letters, cases := x.whom.has(addressee{role: todo.Deputy}), x.whom.has(addressee{role: todo.OnDuty})
 	x.mu.Unlock()
 	if !letters && !cases {
 		return nil
@@ -346,7 +346,7 @@ func (x *Index) temporaryRoles(by domain.Actor, now time.Time) (roles []domain.R
 	var s letter.Settings
 	var d access.Duty
 	err := x.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
-		if _, err = tx.Get(table.Settings, domain.NodeOwner, letter.SettingsRow, &s); err == nil {
+		if _, err = letter.SettingsRow.Get(tx, &s); err == nil {
 			d, err = access.DutyOf(tx)
 		}
 		return err
@@ -356,17 +356,17 @@ func (x *Index) temporaryRoles(by domain.Actor, now time.Time) (roles []domain.R
 	}
 	day := string(domain.DayOf(now.In(x.cfg.Zone)))
 	if slices.ContainsFunc(s.Delegations, func(d letter.Delegation) bool { return d.User == by.User && d.Holds(day) }) {
-		roles = append(roles, Deputy)
+		roles = append(roles, todo.Deputy)
 	}
 	if slices.Contains(d.Users, by.User) {
-		roles = append(roles, OnDuty)
+		roles = append(roles, todo.OnDuty)
 	}
 	return roles
 }
 
 // task is a task as a task. A task that the node made has no text: its kind describes it.
-func (x *Index) task(d care.Due) AssignedTask {
-	e := TaskItem{
+func (x *Index) task(d care.Due) todo.Task {
+	e := todo.TaskItem{
 		Kind: IsDue, Words: d.What, Case: d.Case, Number: d.Number, Path: "/kasus/" + string(d.Case) + "/tugas",
 		Due:   d.Due.Plus(1).In(x.cfg.Zone).Add(-time.Minute), // it may be done until the day is over
 		Doubt: isDoubt(d),
@@ -381,12 +381,12 @@ func (x *Index) task(d care.Due) AssignedTask {
 		e.Kind += " " + d.Kind
 	}
 	if d.Kind == care.DueStage && d.Step == int(domain.Access) {
-		e.Urgency = urgent(d.Urgency)
+		e.Urgency = todo.Urgent(d.Urgency)
 	}
 	if caseload.AsksAboutOrdinaryDouble(d.What) {
 		e.Urgency = domain.Within3d
 	}
-	return AssignedTask{TaskItem: e, For: Assignees{May: domain.ReadCase}}
+	return todo.Task{TaskItem: e, For: todo.Assignees{May: domain.ReadCase}}
 }
 
 // place is where f stands in the list. It names nobody.
@@ -396,5 +396,5 @@ func (f *candidate) place() string {
 	if f.due != nil {
 		h.Write([]byte(f.due.ID))
 	}
-	return string(hex.AppendEncode(f.appendPlace(make([]byte, 0, 64)), h.Sum(nil)))
+	return string(hex.AppendEncode(appendPlace(&f.TaskItem, make([]byte, 0, 64)), h.Sum(nil)))
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 )
 
 // addressee is one who can be waited for: a person, or a role, perhaps in a unit.
@@ -97,7 +98,7 @@ func (s audiences) has(one addressee) bool { return len(s.byOne[one]) > 0 }
 func (k *kept) addressees() (whom []addressee) {
 	c, more := k.shared.Value(), k.more()
 	users := more.rounds.keepers()
-	assignTo := func(who Assignees) {
+	assignTo := func(who todo.Assignees) {
 		users = slices.Concat(users, who.Users)
 		for _, r := range who.Roles {
 			whom = append(whom, addressee{role: r, unit: k.unitFor(r)})
@@ -110,7 +111,7 @@ func (k *kept) addressees() (whom []addressee) {
 		assignTo(w.For)
 	}
 	if more.rounds != nil && more.rounds.expectsGiver {
-		assignTo(Assignees{Roles: []domain.Role{domain.Head}})
+		assignTo(todo.Assignees{Roles: []domain.Role{domain.Head}})
 	}
 	if more.watch != nil {
 		assignTo(more.watch.who)
@@ -141,7 +142,7 @@ func (k *kept) unitFor(r domain.Role) string {
 }
 
 // addresses reports whether who is one of those asked, the first of whom is the person.
-func (k *kept) addresses(who Assignees, asked []addressee) bool {
+func (k *kept) addresses(who todo.Assignees, asked []addressee) bool {
 	return slices.Contains(who.Users, asked[0].user) || slices.ContainsFunc(who.Roles, func(r domain.Role) bool {
 		return slices.Contains(asked, addressee{role: r, unit: k.unitFor(r)})
 	})

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 )
 
 // Awaited returns the names of those who have a thing on their page of the day because of their role,
@@ -28,10 +29,10 @@ func (x *Index) Awaited(ctx context.Context, kind, page string) (names []string,
 	return names, true, nil
 }
 
-func (x *Index) taskAt(kind, page string) (*kept, AssignedTask, Staff) {
+func (x *Index) taskAt(kind, page string) (*kept, todo.Task, todo.Staff) {
 	now := x.cfg.Clock()
-	leadsThere := func(w AssignedTask) bool {
-		return w.isShownAt(now) && w.Kind == kind && (w.Path == page || w.Path == "" && "/rujukan/"+string(w.Handoff) == page)
+	leadsThere := func(w todo.Task) bool {
+		return w.IsShownAt(now) && w.Kind == kind && (w.Path == page || w.Path == "" && "/rujukan/"+string(w.Handoff) == page)
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -48,5 +49,5 @@ func (x *Index) taskAt(kind, page string) (*kept, AssignedTask, Staff) {
 			}
 		}
 	}
-	return nil, AssignedTask{}, nil
+	return nil, todo.Task{}, nil
 }

@@ -48,7 +48,7 @@ func (x *Index) duesByAccess(by domain.Actor, of domain.UserID, want func(care.D
 			}
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return want(d) && !isReadable(d) }) {
-			unsure = append(unsure, candidate{AssignedTask: x.task(d), on: k.on(), due: &d})
+			unsure = append(unsure, candidate{Task: x.task(d), on: k.on(), due: &d})
 		}
 	}
 	return readable, unsure

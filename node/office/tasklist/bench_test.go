@@ -16,6 +16,7 @@ import (
 	"serasi/node/platform/feature"
 	"serasi/node/platform/store"
 	"serasi/node/platform/vault"
+	"serasi/node/tests/tasktest"
 )
 
 // BenchmarkTasks is what waits for a social worker who leads forty cases, with a draft
@@ -116,7 +117,7 @@ func crowd(b *testing.B, n int) *tasklist.Index {
 			return nil
 		}))
 	}
-	return tasklist.Over(load)
+	return tasktest.IndexOver(load)
 }
 
 func upTo(n int) iter.Seq[int] {

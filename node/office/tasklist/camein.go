@@ -4,40 +4,20 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
-// inboxRight returns the right that opens the channel by which a task came in, or "" if it began here.
-func inboxRight(kind string) domain.Action {
-	switch kind {
-	case RequestWaits, RequestWithdrawn, RequestPassed, RequestCancelled:
-		return access.AnswerRequests
-	case RequestComplains:
-		return domain.WriteReport
-	case ToHear:
-		return domain.ReadReport
-	case ToAnswer, ToAgreeToCancel, Travels, ToHandOver, Serves, ToAnswerAround:
-		return domain.PrepareAnswer
-	case InboundToReview:
-		return ""
-	}
-	if owed, found := strings.CutPrefix(kind, OwedToPartner); found && owed != "" {
-		return access.AnswerRequests
-	}
-	return ""
-}
-
-func (t *AssignedTask) cameIn() bool { return inboxRight(t.Kind) != "" }
+func cameIn(t *todo.Task) bool { return kindOf(&t.TaskItem).Inbox != "" }
 
 // OfHandoff returns the next step of this balai in h, and whether that stands in the inbox. While it is
 // the turn of the other balai, the task has only a deadline and an urgency.
-func OfHandoff(h referral.Handoff) (e TaskItem, inInbox bool) {
+func OfHandoff(h referral.Handoff) (e todo.TaskItem, inInbox bool) {
 	j := journey.Of(h)
 	if journey.HasEnded(h) {
 		return e, false
@@ -45,14 +25,14 @@ func OfHandoff(h referral.Handoff) (e TaskItem, inInbox bool) {
 	kind := ordinaryKind(h, j)
 	for _, w := range ofHandoff(h, nil, nil) {
 		if w.Kind == kind {
-			return w.TaskItem, w.cameIn()
+			return w.TaskItem, cameIn(&w)
 		}
 	}
 	if j.Turn() == journey.Ours {
 		e.Kind = kindsOfOtherSteps[j.Next().State]
 	}
 	if e.Due = h.Deadline; h.Summary != nil && !h.Died {
-		e.Urgency = urgent(h.Summary.Urgency)
+		e.Urgency = todo.Urgent(h.Summary.Urgency)
 	}
 	return e, false
 }
@@ -60,7 +40,7 @@ func OfHandoff(h referral.Handoff) (e TaskItem, inInbox bool) {
 // kindsOfOtherSteps name the steps of an open handoff that are not on the ordinary way, for the lists of the inbox.
 var kindsOfOtherSteps = map[journey.State]string{
 	journey.Locate: ToLocate, journey.ConfirmReturn: ToConfirmReturn, journey.AskStillHere: NoDeparture,
-	journey.Died: ToTellOfDeath, journey.Stopped: ToStop, journey.Trouble: Troubled, journey.Reconcile: ToReconcile,
+	journey.Died: todo.ToTellOfDeath, journey.Stopped: todo.ToStop, journey.Trouble: Troubled, journey.Reconcile: ToReconcile,
 }
 
 // Now is the moment from which deadlines count, in the zone of the balai.
@@ -73,39 +53,39 @@ func (x *Index) arrivals() (list []candidate, open map[domain.Action]int) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.cameIn {
-		i := slices.IndexFunc(k.tasks, func(w keptTask) bool { return w.like.cameIn() })
+		i := slices.IndexFunc(k.tasks, func(w keptTask) bool { return cameIn(w.like) })
 		like := k.tasks[i].like
-		if like.From.After(now) && !strings.HasPrefix(like.Kind, OwedToPartner) { // a question to a partner does not stop the clock
+		if like.From.After(now) && !kindOf(&like.TaskItem).InInboxAtOnce {
 			continue
 		}
 		if k.id == "" && k.shared.Value().confidentiality == "" && !like.Secret {
-			open[inboxRight(like.Kind)]++
+			open[kindOf(&like.TaskItem).Inbox]++
 			continue
 		}
 		w := k.allTasks()[i]
-		if w.For = (Assignees{May: inboxRight(w.Kind)}); k.id != "" {
+		if w.For = (todo.Assignees{May: kindOf(&w.TaskItem).Inbox}); k.id != "" {
 			w.For.May = domain.ReadCase
 		}
-		list = append(list, candidate{AssignedTask: w, on: k.on()})
+		list = append(list, candidate{Task: w, on: k.on()})
 	}
 	return list, open
 }
 
 // inbox returns how much came in and waits, as far as by may know of it, and those of them that by
 // knows only as secret. Unlike the page of the day it does not ask whose turn it is among the staff.
-func (x *Index) inbox(ctx context.Context, by domain.Actor) (n int, secret []TaskItem, err error) {
+func (x *Index) inbox(ctx context.Context, by domain.Actor) (n int, secret []todo.TaskItem, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return 0, nil, err
 	}
 	list, open := x.arrivals()
-	list = slices.DeleteFunc(list, func(f candidate) bool { return !access.Authorizer{}.Ever(by, inboxRight(f.Kind)) })
+	list = slices.DeleteFunc(list, func(f candidate) bool { return !access.Authorizer{}.Ever(by, kindOf(&f.TaskItem).Inbox) })
 	maps.DeleteFunc(open, func(right domain.Action, _ int) bool { return !access.Authorizer{}.Ever(by, right) })
 	if len(list)+len(open) == 0 {
 		return 0, nil, nil
 	}
 	err = x.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		for right, count := range open {
-			one, err := x.shown(tx, by, []candidate{{AssignedTask: AssignedTask{For: Assignees{May: right}}}})
+			one, err := x.shown(tx, by, []candidate{{Task: todo.Task{For: todo.Assignees{May: right}}}})
 			if err != nil {
 				return err
 			}
@@ -138,7 +118,7 @@ func (x *Index) Inbox(ctx context.Context, by domain.Actor) (int, error) {
 }
 
 // AwaitingGrant returns those of them that are secret, and that by cannot read but may give the grant for.
-func (x *Index) AwaitingGrant(ctx context.Context, by domain.Actor) (secret []TaskItem, err error) {
+func (x *Index) AwaitingGrant(ctx context.Context, by domain.Actor) (secret []todo.TaskItem, err error) {
 	_, secret, err = x.inbox(ctx, by)
 	return secret, err
 }

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -42,7 +42,7 @@ func (x *Index) Carers(ctx context.Context, by domain.Actor, id domain.HandoffID
 		}
 		users, err := access.StaffOf(tx)
 		for _, u := range users {
-			if !(Staff{u.ID: {Roles: u.Roles, Disabled: u.Disabled}}).Works(u.ID) {
+			if !(todo.Staff{u.ID: {Roles: u.Roles, Disabled: u.Disabled}}).Works(u.ID) {
 				continue
 			}
 			for after, yes := range []bool{!slices.Contains(u.Roles, domain.Worker), !u.SignsIn, u.ID != knows} {
@@ -78,7 +78,7 @@ func (x *Index) Carers(ctx context.Context, by domain.Actor, id domain.HandoffID
 // workerAndCluster returns who knows the person of a handoff, and of what kind their case is.
 func workerAndCluster(tx *domain.GuardedTx, id domain.HandoffID) (knows domain.UserID, kind string, err error) {
 	var rec referral.Stored
-	found, err := tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec)
+	found, err := referral.StoredHandoffsTable.Get(tx, domain.NodeOwner, id, &rec)
 	if err != nil {
 		return "", "", err
 	}
@@ -101,7 +101,7 @@ func workerAndCluster(tx *domain.GuardedTx, id domain.HandoffID) (knows domain.U
 		return "", "", err
 	}
 	var p referral.Told
-	if _, err = tx.Get(table.Correspondence, rec.Held, string(id), &p); err == nil && p.Summary != nil {
+	if _, err = referral.ToldTable.Get(tx, rec.Held, id, &p); err == nil && p.Summary != nil {
 		kind = p.Summary.Cluster
 	}
 	if err != nil || rec.Worker != "" {
@@ -117,7 +117,7 @@ func leadAfterLapse(tx *domain.GuardedTx, handle string) (domain.UserID, error) 
 		return "", nil
 	}
 	var id domain.CaseID
-	if found, err := tx.Get(table.Handles, domain.NodeOwner, handle, &id); err != nil || !found {
+	if found, err := domain.HandlesTable.Get(tx, domain.NodeOwner, handle, &id); err != nil || !found {
 		return "", err
 	}
 	c, _, err := tx.Listed(domain.ReadCase, id)

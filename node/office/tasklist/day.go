@@ -1,42 +1,21 @@
 package tasklist
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
-	"serasi/node/cases/letter"
 	"serasi/node/domain"
-)
-
-// The sections of a Day. What is urgent comes first for everybody. Supervisors and the head
-// get the rest by the kind of decision, everybody else by deadline.
-const (
-	SectionEmergency = "emergency"
-	SectionRisk      = "risk" // the ordinary tasks of people at risk
-	SectionUrgent    = "urgent"
-	SectionPriority  = "priority" // safety and legal duties, whatever their deadline
-	SectionLate      = "late"
-	SectionToday     = "today"
-	SectionSoon      = "soon"
-	SectionUndated   = "undated"
-
-	SectionUnassigned = "unassigned"
-	SectionDeclined   = "declined"
-	SectionSign       = "sign"
-	SectionHandoffs   = "handoffs"
-	SectionOther      = "other"
-
-	SectionResting     = "resting"
-	SectionInformation = "information"
+	"serasi/node/domain/todo"
 )
 
 var sectionOrder = []string{
-	SectionDanger, SectionEmergency, SectionRisk, SectionUrgent, SectionPriority,
-	SectionLate, SectionToday, SectionSoon, SectionUndated,
-	SectionUnassigned, SectionDeclined, SectionSign, SectionHandoffs, SectionOther, SectionResting, SectionInformation,
+	todo.SectionDanger, todo.SectionEmergency, todo.SectionRisk, todo.SectionUrgent, todo.SectionPriority,
+	todo.SectionLate, todo.SectionToday, todo.SectionSoon, todo.SectionUndated,
+	todo.SectionUnassigned, todo.SectionDeclined, todo.SectionSign, todo.SectionHandoffs, todo.SectionOther,
+	todo.SectionResting, todo.SectionInformation,
 }
 
 const (
@@ -49,12 +28,12 @@ const (
 
 // A Day is the first page of somebody.
 type Day struct {
-	Sections []DaySection `json:"sections" doc:"What waits for you; the section with the most urgent errand first"`
-	Schedule []TaskItem   `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
-	News     []TaskItem   `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
-	Workers  []Carer      `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
-	Beds     BedCount     `json:"beds,omitzero" doc:"For supervisors and the head"`
-	Partial  bool         `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
+	Sections []DaySection    `json:"sections" doc:"What waits for you; the section with the most urgent errand first"`
+	Schedule []todo.TaskItem `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
+	News     []todo.TaskItem `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
+	Workers  []Carer         `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
+	Beds     BedCount        `json:"beds,omitzero" doc:"For supervisors and the head"`
+	Partial  bool            `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
 
 	Rows      []DayRow `json:"rows,omitempty" doc:"All tasks of the sections as the page shows them: one row for a person or a kind"`
 	NewsTotal int      `json:"newsTotal,omitempty" doc:"How much news there is; the errands of the group news are all of it"`
@@ -63,10 +42,10 @@ type Day struct {
 
 // A DaySection is a group of tasks on the page of the day.
 type DaySection struct {
-	Name  string     `json:"name"`
-	Count int        `json:"count" doc:"How many errands it has in all"`
-	Items []TaskItem `json:"items" doc:"The first of them"`
-	Next  string     `json:"next,omitempty" doc:"Cursor for the rest: ask for the errands of this section"`
+	Name  string          `json:"name"`
+	Count int             `json:"count" doc:"How many errands it has in all"`
+	Items []todo.TaskItem `json:"items" doc:"The first of them"`
+	Next  string          `json:"next,omitempty" doc:"Cursor for the rest: ask for the errands of this section"`
 }
 
 // Day returns what waits for by, what happens today and what is new. It shows of a case what
@@ -155,56 +134,39 @@ func (x *Index) sections(tx *domain.GuardedTx, by domain.Actor, list []candidate
 }
 
 // sectionOf needs now in the zone of the balai.
-func sectionOf(e TaskItem, by domain.Actor, now time.Time) string {
-	harm := e.harm()
+func sectionOf(e todo.TaskItem, by domain.Actor, now time.Time) string {
+	harm := harmOf(&e)
 	switch {
-	case e.isAlarm(), e.Missed:
-		return SectionDanger
+	case isAlarm(&e), e.Missed:
+		return todo.SectionDanger
 	case e.Urgency == domain.Within24h:
-		return SectionEmergency
+		return todo.SectionEmergency
 	case e.AtRisk:
-		return SectionRisk
+		return todo.SectionRisk
 	case e.Kind == Resting:
-		return SectionResting
+		return todo.SectionResting
 	case e.Urgency == domain.Within3d, e.Doubt:
-		return SectionUrgent
-	case harm < HarmCare:
-		return SectionPriority
-	case harm == HarmNone:
-		return SectionInformation
-	case harm == HarmRoutine && e.Due.After(now.AddDate(0, 0, monthDueDays)):
-		return SectionSoon
+		return todo.SectionUrgent
+	case harm < todo.HarmCare:
+		return todo.SectionPriority
+	case harm == todo.HarmNone:
+		return todo.SectionInformation
+	case harm == todo.HarmRoutine && e.Due.After(now.AddDate(0, 0, monthDueDays)):
+		return todo.SectionSoon
 	case isChief(by):
-		return sectionOfKind(e.Kind)
+		return cmp.Or(KindOf(e).Section, todo.SectionOther)
 	case e.Due.IsZero():
-		return SectionUndated
+		return todo.SectionUndated
 	case e.Due.Before(now):
-		return SectionLate
-	case !e.Due.After(now.Add(within)): // a bed that is due tomorrow morning is needed tonight
-		return SectionToday
+		return todo.SectionLate
+	case !e.Due.After(now.Add(todo.Within)): // a bed that is due tomorrow morning is needed tonight
+		return todo.SectionToday
 	}
-	return SectionSoon
-}
-
-func sectionOfKind(kind string) string {
-	switch kind {
-	case NoWorker, WorkerLeft:
-		return SectionUnassigned
-	case ToSign, ToApprove, MonthToSign, LetterWaits + string(letter.Checking), LetterWaits + string(letter.Initials),
-		LetterWaits + string(letter.Signing), MergerToApprove:
-		return SectionSign
-	case ToAnswer, Answered, Travels, Serves, Troubled, ToStop, ToAnswerAround, JourneyOut, JourneyIn, ToHandOver, ToReconcile, ToTelephone,
-		ToArrange, BedAhead, ToAgreeToCancel:
-		return SectionHandoffs
-	}
-	if strings.HasPrefix(kind, Ended) {
-		return SectionDeclined
-	}
-	return SectionOther
+	return todo.SectionSoon
 }
 
 func isChief(by domain.Actor) bool {
-	return slices.ContainsFunc(by.Roles, func(r domain.Role) bool { return slices.Contains(chiefs, r) })
+	return slices.ContainsFunc(by.Roles, func(r domain.Role) bool { return slices.Contains(todo.Chiefs, r) })
 }
 
 // scheduled picks the tasks that have a time today.

@@ -15,6 +15,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
 )
 
 // key identifies a task while it waits. It hashes only what the reader is shown.
@@ -46,18 +47,20 @@ func hashKey(parts ...any) string {
 }
 
 func (f candidate) isAcknowledged() bool {
-	return !f.Secret && (f.Acknowledge || KindOf(f.Kind).Acknowledged)
+	return !f.Secret && (f.Acknowledge || kindOf(&f.TaskItem).Acknowledged)
 }
 
 // acknowledgements is a user's row of table.Acknowledgements: until when each task is hidden, by its key.
 type acknowledgements map[string]time.Time
+
+var acknowledgementsTable = stored.Table[acknowledgements]{Name: table.Acknowledgements}
 
 // keptAcknowledged bounds the row. Nearly all acknowledged tasks lapse sooner by themselves.
 const keptAcknowledged = 30 * 24 * time.Hour
 
 func acknowledgementsOf(tx domain.Tx, user domain.UserID) (acknowledgements, error) {
 	all := acknowledgements{}
-	_, err := tx.Get(table.Acknowledgements, domain.NodeOwner, string(user), &all)
+	_, err := acknowledgementsTable.Get(tx, domain.NodeOwner, user, &all)
 	return all, err
 }
 
@@ -74,13 +77,13 @@ func (x *Index) Acknowledge(ctx context.Context, by domain.Actor, key string) er
 	if !task.isAcknowledged() {
 		return domain.Conflict.Because("this task ends when its form is saved; open it from your task list")
 	}
-	now, hiddenFor := x.cfg.Clock().UTC(), KindOf(task.Kind).ReturnsAfter
+	now, hiddenFor := x.cfg.Clock().UTC(), kindOf(&task.TaskItem).ReturnsAfter
 	if hiddenFor == 0 {
 		hiddenFor = keptAcknowledged
 	}
 	return x.cfg.UpdateOwn(ctx, by, func(tx domain.Tx) error {
 		if task.Notice != nil {
-			return task.Notice.Drop(tx)
+			return access.Notice{ID: task.Notice.ID, To: task.Notice.To}.Drop(tx)
 		}
 		all, err := acknowledgementsOf(tx, by.User)
 		if err != nil {
@@ -88,7 +91,7 @@ func (x *Index) Acknowledge(ctx context.Context, by domain.Actor, key string) er
 		}
 		maps.DeleteFunc(all, func(_ string, until time.Time) bool { return !until.After(now) })
 		all[key] = now.Add(hiddenFor)
-		return tx.Put(table.Acknowledgements, domain.NodeOwner, string(by.User), all)
+		return acknowledgementsTable.Put(tx, domain.NodeOwner, by.User, all)
 	})
 }
 
@@ -107,7 +110,7 @@ func (x *Index) duesIn(id domain.CaseID) (list []candidate) {
 	defer x.mu.Unlock()
 	if k := x.things.get(rowOf(id)); k != nil {
 		for _, d := range k.duesWhere(anyDue) {
-			list = append(list, candidate{AssignedTask: x.task(d), on: k.on(), due: &d})
+			list = append(list, candidate{Task: x.task(d), on: k.on(), due: &d})
 		}
 	}
 	return list
@@ -173,7 +176,7 @@ func addCommittedSteps(tx domain.Tx, list []candidate, taken map[domain.HandoffI
 			continue
 		}
 		var current referral.Stored
-		if _, err := tx.Get(table.Handoffs, domain.NodeOwner, string(f.Handoff), &current); err != nil {
+		if _, err := referral.StoredHandoffsTable.Get(tx, domain.NodeOwner, f.Handoff, &current); err != nil {
 			return err
 		}
 		next := ordinaryKind(current.Shown(), journey.Of(current.Shown()))
@@ -196,7 +199,7 @@ var receipts = []string{"deliver", "read"}
 // stepsUnderWay returns the handoffs whose next step is on its way to the ledger, or waits for the head, whose
 // one task is then to sign it. If a step is stuck in the outbox, its task returns, and its page says why.
 func (x *Index) stepsUnderWay(tx domain.Tx) (map[domain.HandoffID]bool, error) {
-	queued, err := stored.Rows[referral.Queued](tx, table.Outbox, domain.NodeOwner)
+	queued, err := referral.QueuedTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}

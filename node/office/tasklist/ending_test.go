@@ -10,25 +10,27 @@ import (
 
 	"serasi/node/cases/familytracing"
 	"serasi/node/cases/privacy"
+	"serasi/node/cases/restorereview"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 )
 
 // taskOf returns the first task of a kind on the day of a role, and its section, which is "" if there is none.
-func (b *balai) taskOf(r domain.Role, kind string) (tasklist.TaskItem, string) {
+func (b *balai) taskOf(r domain.Role, kind string) (todo.TaskItem, string) {
 	for _, s := range b.day(r).Sections {
-		if i := slices.IndexFunc(s.Items, func(e tasklist.TaskItem) bool { return e.Kind == kind }); i >= 0 {
+		if i := slices.IndexFunc(s.Items, func(e todo.TaskItem) bool { return e.Kind == kind }); i >= 0 {
 			return s.Items[i], s.Name
 		}
 	}
-	return tasklist.TaskItem{}, ""
+	return todo.TaskItem{}, ""
 }
 
-func (b *balai) acknowledge(r domain.Role, e tasklist.TaskItem) error {
+func (b *balai) acknowledge(r domain.Role, e todo.TaskItem) error {
 	return b.Acknowledge(b.t.Context(), domain.Actor{User: user(r), Roles: []domain.Role{r}, Unit: "anak"}, e.Key)
 }
 
@@ -45,13 +47,13 @@ func TestHarmComesBeforeTheDeadline(t *testing.T) {
 		role          domain.Role
 		kind, section string
 	}{
-		{domain.Worker, familytracing.WantsDecision, tasklist.SectionPriority},
-		{domain.DPO, tasklist.ToTell, tasklist.SectionPriority},
-		{domain.DPO, tasklist.ToAnswerAsked, tasklist.SectionPriority},
-		{domain.Supervisor, tasklist.AccreditationEnds, tasklist.SectionSoon},
+		{domain.Worker, familytracing.WantsDecision, todo.SectionPriority},
+		{domain.DPO, tasklist.ToTell, todo.SectionPriority},
+		{domain.DPO, tasklist.ToAnswerAsked, todo.SectionPriority},
+		{domain.Supervisor, tasklist.AccreditationEnds, todo.SectionSoon},
 	} {
 		task, section := b.taskOf(want.role, want.kind)
-		places = append(places, task.Place())
+		places = append(places, tasklist.Place(task))
 		if section != want.section {
 			t.Errorf("%s stands under %q, want %q", want.kind, section, want.section)
 		}
@@ -63,19 +65,19 @@ func TestHarmComesBeforeTheDeadline(t *testing.T) {
 
 func TestAnAcknowledgementIsOnesOwnAndReplacesNoForm(t *testing.T) {
 	b := newBalai(t)
-	b.put(table.Settings, "", access.SuspensionRow, access.Suspension{Since: now})
-	review, _ := b.taskOf(domain.Head, tasklist.ToReadmit)
+	b.put(table.Settings, "", access.SuspensionRow.ID, access.Suspension{Since: now})
+	review, _ := b.taskOf(domain.Head, restorereview.ToReadmit)
 	if err := b.acknowledge(domain.Head, review); !errors.Is(err, domain.Conflict) {
 		t.Errorf("acknowledging a task that has a form: %v", err)
 	}
-	told, _ := b.taskOf(domain.Worker, tasklist.Suspended)
+	told, _ := b.taskOf(domain.Worker, restorereview.Suspended)
 	if err := b.acknowledge(domain.Worker, told); err != nil {
 		t.Fatal(err)
 	}
-	_, own := b.taskOf(domain.Worker, tasklist.Suspended)
-	_, colleagues := b.taskOf(domain.FrontDesk, tasklist.Suspended)
+	_, own := b.taskOf(domain.Worker, restorereview.Suspended)
+	_, colleagues := b.taskOf(domain.FrontDesk, restorereview.Suspended)
 	b.now = now.Add(25 * time.Hour)
-	_, tomorrow := b.taskOf(domain.Worker, tasklist.Suspended)
+	_, tomorrow := b.taskOf(domain.Worker, restorereview.Suspended)
 	if own != "" || colleagues == "" || tomorrow == "" {
 		t.Errorf("it stands under %q, for a colleague under %q, and tomorrow under %q", own, colleagues, tomorrow)
 	}
@@ -88,10 +90,10 @@ func TestStoredAcknowledgementsStillHideTheirTasks(t *testing.T) {
 		t.Fatal(err)
 	}
 	b := newBalai(t)
-	b.put(table.Settings, "", access.SuspensionRow, access.Suspension{Since: now})
-	_, before := b.taskOf(domain.Worker, tasklist.Suspended)
+	b.put(table.Settings, "", access.SuspensionRow.ID, access.Suspension{Since: now})
+	_, before := b.taskOf(domain.Worker, restorereview.Suspended)
 	b.put(table.Acknowledgements, "", string(user(domain.Worker)), json.RawMessage(row))
-	if task, after := b.taskOf(domain.Worker, tasklist.Suspended); before == "" || after != "" {
+	if task, after := b.taskOf(domain.Worker, restorereview.Suspended); before == "" || after != "" {
 		t.Errorf("the task with the key %q stood under %q, and now under %q", task.Key, before, after)
 	}
 }
@@ -114,8 +116,7 @@ func TestAStepThatCommitsAfterTheRefreshIsNoTask(t *testing.T) {
 	offer, _ := b.taskOf(domain.Head, tasklist.ToAnswer)
 	b.put(table.Outbox, "", "1", referral.Queued{Handoff: offer.Handoff, Act: "read", Created: now})
 	_, before := b.taskOf(domain.Head, tasklist.ToAnswer)
-	b.store.Wrote = func(table.Name, string, string) {} // the index has not heard of it yet
-	b.handoff(referral.In, referral.Transfer, "accepted", false)
+	b.afterView = func() { b.handoff(referral.In, referral.Transfer, "accepted", false) } // the next view is that of Refresh
 	if _, after := b.taskOf(domain.Head, tasklist.ToAnswer); before == "" || after != "" {
 		t.Errorf("it stands under %q before the answer, and under %q after it", before, after)
 	}

@@ -8,21 +8,9 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
-
-// Page returns the address of what t is about.
-func (t TaskItem) Page() string {
-	switch {
-	case t.Path != "":
-		return t.Path
-	case t.Handoff != "":
-		return "/rujukan/" + string(t.Handoff)
-	case t.Case != "":
-		return "/kasus/" + string(t.Case)
-	}
-	return "/"
-}
 
 // formsBelow says what to add to the Page of a task to reach its form. The other kinds have it on that page.
 var formsBelow = map[string]string{
@@ -36,8 +24,6 @@ var formsBelow = map[string]string{
 	ToConfirmReturn:  "/sudah-kembali",
 	ToBringBack:      "/sudah-kembali",
 	ToAgreeToCancel:  "/setuju-batal",
-	TripTeam:         "/ubah",
-	TripReport:       "/tutup",
 }
 
 // formsOfDues are the pages of a case that end a derived task. The others have a page of their own.
@@ -103,7 +89,7 @@ var pagesOfNotices = map[string]string{
 }
 
 // pageOfNotice returns the address of what a notice is about, or "".
-func pageOfNotice(n access.Notice, by domain.Actor) string {
+func pageOfNotice(n todo.Notice, by domain.Actor) string {
 	may := func(act domain.Action) bool { return access.Authorizer{}.Ever(by, act) }
 	page, ofCase := pagesOfNotices[n.Kind], "/kasus/"+string(n.Case)
 	emergency := n.Kind == access.NoticeGlass || n.Kind == access.NoticeMisused

@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -51,7 +49,7 @@ func groupOf(tx domain.Tx, f candidate) (string, error) {
 	if _, folds := groupPages[f.Kind]; !folds || f.Handoff == "" || f.Secret {
 		return "", nil
 	}
-	h, err := stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, f.Handoff)
+	h, err := referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, f.Handoff)
 	if h.Stage == "cancelling" {
 		return "", err
 	}
@@ -64,7 +62,7 @@ func groupTask(page string, tasks []candidate) candidate {
 		return tasks[0]
 	}
 	sortByPlace(tasks)
-	task := candidate{AssignedTask: tasks[0].AssignedTask, isGroup: true}
+	task := candidate{Task: tasks[0].Task, isGroup: true}
 	task.Name, task.Number, task.Case = "", "", ""
 	task.Count = len(tasks)
 	task.Path, task.Form = page, page

@@ -12,12 +12,13 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/todo"
 )
 
 // A kept is an entry as the index holds it. Every open case has one, and what waits in one case differs
 // from that in the next by little more than an id, a number and two times. So a kept holds those, and shares
 // the rest with all that are like it. What is not taken out stays in the shared part, which then has one
-// user: a new field of an AssignedTask or a Due may cost memory, but cannot get lost.
+// user: a new field of a Task or a Due may cost memory, but cannot get lost.
 type kept struct {
 	id      domain.CaseID // of the case that it is about; "": none
 	number  string
@@ -42,13 +43,13 @@ type common struct {
 	changed         time.Time
 	urgency         domain.Urgency
 
-	died, isCase, delegates, followsStaff, unclassed bool
+	died, isCase, followsStaff, unclassed bool
 }
 
 // rare is what few entries have.
 type rare struct {
 	at     row // unless it is the row of a case
-	news   []AssignedTask
+	news   []todo.Task
 	watch  *watch
 	rounds *rounds
 	bed    care.ID
@@ -57,7 +58,7 @@ type rare struct {
 }
 
 type keptTask struct {
-	like       *AssignedTask
+	like       *todo.Task
 	since, due int64
 }
 
@@ -78,7 +79,7 @@ func (s *likeTasks) keep(at row, t *entry) *kept {
 	c := common{
 		lead: t.on.lead, by: t.on.by, unit: t.on.unit, cluster: t.on.cluster, confidentiality: joined(t.on.confidentiality), state: t.on.state,
 		changed: t.on.changed, urgency: t.urgency,
-		died: t.on.died, isCase: t.isCase, delegates: t.delegates, followsStaff: t.followsStaff, unclassed: t.unclassed,
+		died: t.on.died, isCase: t.isCase, followsStaff: t.followsStaff, unclassed: t.unclassed,
 	}
 	k.changed = takeOut(&c.changed)
 	k.shared = unique.Make(c)
@@ -185,10 +186,10 @@ func groupsIn(text string) (groups []domain.ConfidentialityGroup) {
 type likeTasks struct {
 	mu    sync.Mutex
 	count int
-	known map[[3]string][]*AssignedTask
+	known map[[3]string][]*todo.Task
 }
 
-func (s *likeTasks) like(w AssignedTask) *AssignedTask {
+func (s *likeTasks) like(w todo.Task) *todo.Task {
 	const most, mostAlike = 4096, 8
 	key := [3]string{w.Kind, w.Path, string(w.Urgency)}
 	if len(w.For.Users) > 0 {
@@ -204,7 +205,7 @@ func (s *likeTasks) like(w AssignedTask) *AssignedTask {
 	// What somebody wrote must leave the memory with its case.
 	if w.Case == own && w.Words == "" && w.Name == "" && w.Where == "" && len(s.known[key]) < mostAlike {
 		if s.count++; s.known == nil || s.count > most {
-			s.count, s.known = 1, map[[3]string][]*AssignedTask{}
+			s.count, s.known = 1, map[[3]string][]*todo.Task{}
 		}
 		s.known[key] = append(s.known[key], &w)
 	}
@@ -228,8 +229,8 @@ func (k *kept) more() rare {
 }
 
 // allTasks returns a list that the caller may change.
-func (k *kept) allTasks() []AssignedTask {
-	list := make([]AssignedTask, len(k.tasks))
+func (k *kept) allTasks() []todo.Task {
+	list := make([]todo.Task, len(k.tasks))
 	for i, held := range k.tasks {
 		w := &list[i]
 		*w = *held.like

@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 )
 
 func TestAKeptGivesBackWhatWasRead(t *testing.T) {
@@ -24,7 +25,8 @@ func TestAKeptGivesBackWhatWasRead(t *testing.T) {
 		})
 		e := &entry{on: subject{id: id, changed: moment.Draw(t, "changed"), confidentiality: []domain.ConfidentialityGroup{"abh", "hiv"}}}
 		for range rapid.IntRange(0, 3).Draw(t, "waits") {
-			e.tasks = append(e.tasks, AssignedTask{For: Assignees{Roles: chiefs[:rapid.IntRange(0, 2).Draw(t, "roles")]}, TaskItem: TaskItem{
+			who := todo.Assignees{Roles: todo.Chiefs[:rapid.IntRange(0, 2).Draw(t, "roles")]}
+			e.tasks = append(e.tasks, todo.Task{For: who, TaskItem: todo.TaskItem{
 				Case: domain.CaseID(text.Draw(t, "of")), Number: text.Draw(t, "number"), Path: text.Draw(t, "path"),
 				Since: moment.Draw(t, "since"), Due: moment.Draw(t, "due"),
 			}})

@@ -4,73 +4,45 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"serasi/node/cases/caseload"
-	"serasi/node/cases/familytracing"
 	"serasi/node/cases/letter"
+	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
-	"serasi/node/referrals/partnerintake"
 )
-
-// Harm says what is at stake if a task is left undone. Lower values stand higher in a list.
-type Harm int
-
-// The ranks of harm. The first two never stand among the tasks that can wait.
-const (
-	HarmSafety  Harm = iota - 2 // somebody may be hurt, or stay lost
-	HarmRights                  // a legal duty or a person's right over their data
-	HarmCare                    // somebody waits for help or for an answer
-	HarmRoutine                 // administration
-	HarmNone                    // only information
-)
-
-// A Kind describes all tasks with one value of TaskItem.Kind.
-type Kind struct {
-	Harm Harm
-
-	// Acknowledged tasks are done outside the program, by a phone call or by reading. Each user ends
-	// theirs with Index.Acknowledge. All other tasks end with a form: see formOf.
-	Acknowledged bool
-	// ReturnsAfter is when an acknowledged task is shown again if its cause remains. Zero: after keptAcknowledged.
-	ReturnsAfter time.Duration
-
-	// LeadsOn is set if the user needs the page that follows the form, and so does not return to the list.
-	LeadsOn bool
-}
 
 var (
-	toRead    = Kind{Harm: HarmNone, Acknowledged: true}
-	toActOn   = Kind{Harm: HarmCare, Acknowledged: true}
-	toOversee = Kind{Harm: HarmRights, Acknowledged: true}
-	toWarn    = Kind{Harm: HarmSafety, Acknowledged: true}
-	toChase   = Kind{Harm: HarmRights, Acknowledged: true, ReturnsAfter: within}
-	toCallNow = Kind{Harm: HarmSafety, Acknowledged: true, ReturnsAfter: atOnce}
+	toRead    = todo.Kind{Harm: todo.HarmNone, Acknowledged: true}
+	toActOn   = todo.Kind{Harm: todo.HarmCare, Acknowledged: true}
+	toOversee = todo.Kind{Harm: todo.HarmRights, Acknowledged: true}
+	toWarn    = todo.Kind{Harm: todo.HarmSafety, Acknowledged: true}
+	toChase   = todo.Kind{Harm: todo.HarmRights, Acknowledged: true, ReturnsAfter: todo.Within}
 
-	toConsider = Kind{Harm: HarmRoutine, Acknowledged: true, ReturnsAfter: never}
-	toAskDaily = Kind{Harm: HarmSafety, Acknowledged: true, ReturnsAfter: within}
+	toConsider = todo.Kind{Harm: todo.HarmRoutine, Acknowledged: true, ReturnsAfter: never}
+	toAskDaily = todo.Kind{Harm: todo.HarmSafety, Acknowledged: true, ReturnsAfter: todo.Within}
 )
 
-// kinds is the registry of tasks. The test in node/tests/tasks fails unless each has a scenario.
-var kinds = map[string]Kind{
+// kinds describes the tasks that this package makes itself. The test in node/tests/tasks fails unless each has a scenario.
+var kinds = map[string]todo.Kind{
 	// Danger and health.
-	ToApproveClosure: {Harm: HarmSafety},
-	ClosedAtRisk:     {Harm: HarmSafety},
-	ToProtect:        {Harm: HarmSafety},
-	InDanger:         {Harm: HarmSafety},
-	ToReassess:       {Harm: HarmSafety},
-	IncidentOpen:     {Harm: HarmSafety},
-	ToCheckMedicines: {Harm: HarmSafety},
-	ToCheckDoseTimes: {Harm: HarmSafety},
-	MedicinesHeld:    {Harm: HarmSafety},
-	ToGiveDose:       {Harm: HarmCare},
-	MedicinesUnseen:  {Harm: HarmCare, Acknowledged: true, ReturnsAfter: week},
-	MissedContact:    {Harm: HarmSafety, Acknowledged: true, ReturnsAfter: within},
+	ToApproveClosure: {Harm: todo.HarmSafety},
+	ClosedAtRisk:     {Harm: todo.HarmSafety},
+	ToProtect:        {Harm: todo.HarmSafety, Untaken: true},
+	InDanger:         {Harm: todo.HarmSafety, Untaken: true},
+	ToReassess:       {Harm: todo.HarmSafety},
+	IncidentOpen:     {Harm: todo.HarmSafety, Untaken: true},
+	ToCheckMedicines: {Harm: todo.HarmSafety},
+	ToCheckDoseTimes: {Harm: todo.HarmSafety},
+	MedicinesHeld:    {Harm: todo.HarmSafety},
+	ToGiveDose:       {Harm: todo.HarmCare},
+	MedicinesUnseen:  {Harm: todo.HarmCare, Acknowledged: true, ReturnsAfter: todo.Week},
+	MissedContact:    {Harm: todo.HarmSafety, Acknowledged: true, ReturnsAfter: todo.Within},
 	DangerComes:      toWarn,
 	DangerUnheard:    toWarn,
-	DangerUnattended: toCallNow,
+	DangerUnattended: {Harm: todo.HarmSafety, Acknowledged: true, ReturnsAfter: todo.AtOnce, Untaken: true},
 	RecordUnheard:    toWarn,
 	NoDeparture:      toWarn,
 
@@ -82,9 +54,9 @@ var kinds = map[string]Kind{
 	CancelledHere:    toAskDaily,
 	ToLocate:         toAskDaily,
 	ReturnOverruled:  toWarn,
-	ToBringBack:      {Harm: HarmSafety},
-	ToOfferAgain:     {Harm: HarmSafety},
-	ToConfirmReturn:  {Harm: HarmSafety},
+	ToBringBack:      {Harm: todo.HarmSafety},
+	ToOfferAgain:     {Harm: todo.HarmSafety},
+	ToConfirmReturn:  {Harm: todo.HarmSafety},
 
 	// What another balai has removed.
 	removedKind(caseload.RemovedMedicine): toWarn,
@@ -95,183 +67,119 @@ var kinds = map[string]Kind{
 	removedKind(caseload.RemovedEntry):    toWarn,
 
 	// Work in a case.
-	WorkSentBack:      {Harm: HarmCare},
-	NoWorker:          {Harm: HarmCare},
-	WorkerLeft:        {Harm: HarmCare},
-	NoBed:             {Harm: HarmCare},
-	ToApprove:         {Harm: HarmCare},
-	LeftOver:          {Harm: HarmCare},
-	ToCloseAfterDeath: {Harm: HarmCare},
-	AskForFamily:      {Harm: HarmCare},
-	AskForPartner:     {Harm: HarmCare},
-	ToFillSection:     {Harm: HarmCare},
-	SectionSigned:     {Harm: HarmCare},
-	SectionGivenBack:  {Harm: HarmCare},
-	SectionStuck:      {Harm: HarmCare},
-	FieldDangerWaits:  {Harm: HarmSafety},
-	FieldEntryWaits:   {Harm: HarmCare},
-	VisitUnfiled:      {Harm: HarmCare},
-	HalfTyped:         {Harm: HarmCare},
-	Resting:           {Harm: HarmCare},
-	IsDue:             {Harm: HarmCare},
+	WorkSentBack:      {Harm: todo.HarmCare},
+	NoWorker:          {Harm: todo.HarmCare, Untaken: true, Section: todo.SectionUnassigned},
+	WorkerLeft:        {Harm: todo.HarmCare, Untaken: true, Section: todo.SectionUnassigned},
+	NoBed:             {Harm: todo.HarmCare},
+	ToApprove:         {Harm: todo.HarmCare, Section: todo.SectionSign},
+	LeftOver:          {Harm: todo.HarmCare},
+	ToCloseAfterDeath: {Harm: todo.HarmCare},
+	AskForFamily:      {Harm: todo.HarmCare},
+	AskForPartner:     {Harm: todo.HarmCare},
+	ToFillSection:     {Harm: todo.HarmCare},
+	SectionSigned:     {Harm: todo.HarmCare},
+	SectionGivenBack:  {Harm: todo.HarmCare},
+	SectionStuck:      {Harm: todo.HarmCare},
+	VisitUnfiled:      {Harm: todo.HarmCare},
+	HalfTyped:         {Harm: todo.HarmCare},
+	Resting:           {Harm: todo.HarmCare},
+	IsDue:             {Harm: todo.HarmCare},
 
-	dueKind(care.DueStage):     {Harm: HarmCare},
-	dueKind(care.DueConsent):   {Harm: HarmCare},
-	dueKind(care.DueReview):    {Harm: HarmCare},
-	dueKind(care.DueGoal):      {Harm: HarmCare},
-	dueKind(care.DueFeedback):  {Harm: HarmCare},
-	dueKind(care.DueDouble):    {Harm: HarmCare},
-	dueKind(care.DueAftercare): {Harm: HarmCare},
+	dueKind(care.DueStage):     {Harm: todo.HarmCare},
+	dueKind(care.DueConsent):   {Harm: todo.HarmCare},
+	dueKind(care.DueReview):    {Harm: todo.HarmCare},
+	dueKind(care.DueGoal):      {Harm: todo.HarmCare},
+	dueKind(care.DueFeedback):  {Harm: todo.HarmCare},
+	dueKind(care.DueDouble):    {Harm: todo.HarmCare},
+	dueKind(care.DueAftercare): {Harm: todo.HarmCare},
 
-	dueKind(care.DueAssessment): {Harm: HarmCare},
-	dueKind(care.DuePlan):       {Harm: HarmCare},
+	dueKind(care.DueAssessment): {Harm: todo.HarmCare},
+	dueKind(care.DuePlan):       {Harm: todo.HarmCare},
 
 	// Handoffs.
-	ToAgreeToCancel: {Harm: HarmCare},
+	ToAgreeToCancel: {Harm: todo.HarmCare, Inbox: domain.PrepareAnswer, Section: todo.SectionHandoffs},
 
-	ToAnswer:       {Harm: HarmCare},
-	Answered:       {Harm: HarmCare},
-	Travels:        {Harm: HarmCare},
-	Serves:         {Harm: HarmCare},
-	ToArrange:      {Harm: HarmCare},
-	JourneyOut:     {Harm: HarmCare},
-	JourneyIn:      {Harm: HarmCare},
-	ToHandOver:     {Harm: HarmCare},
-	ToReconcile:    {Harm: HarmCare},
-	ToSign:         {Harm: HarmCare},
-	Unsendable:     {Harm: HarmCare},
-	SentBack:       {Harm: HarmCare},
-	Unfinished:     {Harm: HarmCare},
-	ToTellOfDeath:  {Harm: HarmCare},
-	ToAnswerAround: {Harm: HarmCare},
-	AnsweredAround: {Harm: HarmCare, LeadsOn: true},
-	BedAhead:       toActOn,
-	NoteUnheard:    toActOn,
-	ToTelephone:    toCallNow,
-	Troubled:       {Harm: HarmCare, Acknowledged: true, ReturnsAfter: within},
+	ToAnswer:           {Harm: todo.HarmCare, Inbox: domain.PrepareAnswer, Untaken: true, Section: todo.SectionHandoffs},
+	Answered:           {Harm: todo.HarmCare, Section: todo.SectionHandoffs},
+	Travels:            {Harm: todo.HarmCare, Inbox: domain.PrepareAnswer, Section: todo.SectionHandoffs},
+	Serves:             {Harm: todo.HarmCare, Inbox: domain.PrepareAnswer, Section: todo.SectionHandoffs},
+	ToArrange:          {Harm: todo.HarmCare, Section: todo.SectionHandoffs},
+	JourneyOut:         {Harm: todo.HarmCare, Section: todo.SectionHandoffs},
+	JourneyIn:          {Harm: todo.HarmCare, Section: todo.SectionHandoffs},
+	ToHandOver:         {Harm: todo.HarmCare, Inbox: domain.PrepareAnswer, Section: todo.SectionHandoffs},
+	ToReconcile:        {Harm: todo.HarmCare, Section: todo.SectionHandoffs},
+	ToSign:             {Harm: todo.HarmCare, Untaken: true, Section: todo.SectionSign},
+	Unsendable:         {Harm: todo.HarmCare},
+	SentBack:           {Harm: todo.HarmCare},
+	Unfinished:         {Harm: todo.HarmCare},
+	todo.ToTellOfDeath: {Harm: todo.HarmCare},
+	BedAhead:           {Harm: todo.HarmCare, Acknowledged: true, Section: todo.SectionHandoffs},
+	NoteUnheard:        toActOn,
+	ToTelephone:        {Harm: todo.HarmSafety, Acknowledged: true, ReturnsAfter: todo.AtOnce, Section: todo.SectionHandoffs},
+	Troubled:           {Harm: todo.HarmCare, Acknowledged: true, ReturnsAfter: todo.Within, Section: todo.SectionHandoffs},
 
-	Ended + "cancelled":  {Harm: HarmCare},
-	Ended + "declined":   {Harm: HarmCare},
-	Ended + "expired":    {Harm: HarmCare},
-	Ended + "redirected": {Harm: HarmCare},
-	Ended + "rejected":   {Harm: HarmCare},
-	Ended + "withdrawn":  {Harm: HarmCare},
-	Ended + "lapsed":     {Harm: HarmSafety},
+	Ended + "cancelled":  {Harm: todo.HarmCare, Section: todo.SectionDeclined},
+	Ended + "declined":   {Harm: todo.HarmCare, Section: todo.SectionDeclined},
+	Ended + "expired":    {Harm: todo.HarmCare, Section: todo.SectionDeclined},
+	Ended + "redirected": {Harm: todo.HarmCare, Section: todo.SectionDeclined},
+	Ended + "rejected":   {Harm: todo.HarmCare, Section: todo.SectionDeclined},
+	Ended + "withdrawn":  {Harm: todo.HarmCare, Section: todo.SectionDeclined},
+	Ended + "lapsed":     {Harm: todo.HarmSafety, Section: todo.SectionDeclined},
 
-	// Letters, partners and programmes.
-	LetterWaits + string(letter.Draft):        {Harm: HarmCare},
-	LetterWaits + string(letter.Checking):     {Harm: HarmCare},
-	LetterWaits + string(letter.Initials):     {Harm: HarmCare},
-	LetterWaits + string(letter.Signing):      {Harm: HarmCare},
-	LetterWaits + string(letter.Signed):       {Harm: HarmCare},
-	LetterWaits + string(letter.Archived):     {Harm: HarmCare},
-	OwedToPartner + partnerintake.OwesAnswer:  {Harm: HarmCare},
-	OwedToPartner + partnerintake.OwesReading: {Harm: HarmCare},
-	OwedToPartner + partnerintake.OwesRefusal: {Harm: HarmCare},
-	OwedToPartner + partnerintake.OwesNews:    {Harm: HarmCare},
+	// Letters and partners.
+	LetterWaits + string(letter.Draft):    {Harm: todo.HarmCare},
+	LetterWaits + string(letter.Checking): {Harm: todo.HarmCare, Section: todo.SectionSign},
+	LetterWaits + string(letter.Initials): {Harm: todo.HarmCare, Section: todo.SectionSign},
+	LetterWaits + string(letter.Signing):  {Harm: todo.HarmCare, Section: todo.SectionSign},
+	LetterWaits + string(letter.Signed):   {Harm: todo.HarmCare},
+	LetterWaits + string(letter.Archived): {Harm: todo.HarmCare},
 
-	ToBring:          {Harm: HarmCare},
-	PartnerSilent:    {Harm: HarmCare},
-	PartnerAnswered:  {Harm: HarmCare},
-	PartnerStranded:  {Harm: HarmCare, LeadsOn: true},
-	InboundToReview:  {Harm: HarmCare},
-	ProposalToSign:   {Harm: HarmCare},
-	ProposalSilent:   {Harm: HarmCare},
-	ProposalLeftOut:  {Harm: HarmCare},
-	InboundEmergency: toCallNow,
-
-	// The counter, requests and outreach.
-	VisitorWaits:     {Harm: HarmCare, LeadsOn: true},
-	VisitorLeft:      {Harm: HarmSafety},
-	VisitUnended:     {Harm: HarmCare},
-	RequestWaits:     {Harm: HarmCare},
-	RequestWithdrawn: {Harm: HarmCare},
-	RequestPassed:    {Harm: HarmCare, Acknowledged: true, ReturnsAfter: within},
-	RequestComplains: {Harm: HarmCare},
-	RequestCancelled: {Harm: HarmCare},
-	ManyRequests:     {Harm: HarmCare},
-	ToHear:           {Harm: HarmCare},
-	TripTeam:         {Harm: HarmCare},
-	TripPeople:       {Harm: HarmCare},
-	TripReport:       {Harm: HarmRoutine},
-	TripAhead:        toActOn,
-	TripUnheard:      toActOn,
-
-	// Family tracing.
-	familytracing.WantsAnswer:   {Harm: HarmSafety},
-	familytracing.WantsDecision: {Harm: HarmSafety},
-	familytracing.WantsCall:     {Harm: HarmSafety},
-	familytracing.WantsReading:  {Harm: HarmSafety},
-	familytracing.WantsRenewal:  {Harm: HarmSafety},
-
-	// Devices and courses.
-	DeviceAsked:       {Harm: HarmCare},
-	DeviceDue:         {Harm: HarmCare},
-	DeviceAppointment: {Harm: HarmCare},
-	DeviceSent:        {Harm: HarmCare},
-	DeviceUnplaced:    {Harm: HarmCare},
-	DeviceStopped:     toActOn,
-	CourseResult:      {Harm: HarmRoutine},
+	ToBring:          {Harm: todo.HarmCare},
+	PartnerSilent:    {Harm: todo.HarmCare},
+	PartnerAnswered:  {Harm: todo.HarmCare},
+	InboundEmergency: {Harm: todo.HarmSafety, Acknowledged: true, ReturnsAfter: todo.AtOnce, Untaken: true},
 
 	// Data protection.
-	RetractionToConfirm:     {Harm: HarmRights},
-	RecordLost:              {Harm: HarmCare},
-	RetractionToUndo:        {Harm: HarmRights},
-	RetractionToReview:      {Harm: HarmRights},
-	ToReplaceLetter:         {Harm: HarmRights, LeadsOn: true},
-	ToCheckExposure:         {Harm: HarmRights},
-	ToDecideBasis:           {Harm: HarmRights},
-	ToCloseForErasure:       {Harm: HarmRights},
-	ToCorrect:               {Harm: HarmRights, Acknowledged: true},
-	SentAfterWithdrawal:     {Harm: HarmRights, Acknowledged: true, ReturnsAfter: never},
-	AskGuardian:             {Harm: HarmRights},
-	AskAdult:                {Harm: HarmRights},
-	ToStop:                  {Harm: HarmRights},
-	ToClass:                 {Harm: HarmRights},
-	ToJudge:                 {Harm: HarmRights},
-	ToAnswerAsked:           {Harm: HarmRights},
-	ToConfirm:               {Harm: HarmRights},
-	ToTell:                  {Harm: HarmRights},
-	WishToDecide:            {Harm: HarmRights},
-	WishToSee:               {Harm: HarmRights},
-	WishToWrite:             {Harm: HarmRights},
-	WishLate:                {Harm: HarmRights, ReturnsAfter: week},
+	RetractionToConfirm:     {Harm: todo.HarmRights},
+	RecordLost:              {Harm: todo.HarmCare},
+	RetractionToUndo:        {Harm: todo.HarmRights},
+	RetractionToReview:      {Harm: todo.HarmRights},
+	ToReplaceLetter:         {Harm: todo.HarmRights, LeadsOn: true},
+	ToCheckExposure:         {Harm: todo.HarmRights},
+	ToDecideBasis:           {Harm: todo.HarmRights},
+	ToCloseForErasure:       {Harm: todo.HarmRights},
+	ToCorrect:               {Harm: todo.HarmRights, Acknowledged: true},
+	SentAfterWithdrawal:     {Harm: todo.HarmRights, Acknowledged: true, ReturnsAfter: never},
+	AskGuardian:             {Harm: todo.HarmRights},
+	AskAdult:                {Harm: todo.HarmRights},
+	todo.ToStop:             {Harm: todo.HarmRights, Section: todo.SectionHandoffs},
+	ToClass:                 {Harm: todo.HarmRights},
+	ToJudge:                 {Harm: todo.HarmRights},
+	ToAnswerAsked:           {Harm: todo.HarmRights},
+	ToConfirm:               {Harm: todo.HarmRights},
+	ToTell:                  {Harm: todo.HarmRights},
 	Overdue + ToJudge:       toChase,
 	Overdue + ToAnswerAsked: toChase,
 	Overdue + ToDecideBasis: toChase,
 	Overdue + ToTell:        toChase,
 
 	// Administration.
-	ZoneDiffers:       {Harm: HarmRoutine},
-	BalaiUnnamed:      {Harm: HarmRoutine},
-	UnitToConfirm:     {Harm: HarmCare},
-	NewLetterhead:     {Harm: HarmRoutine},
-	MonthToSign:       {Harm: HarmRoutine},
-	DecreeMissing:     {Harm: HarmRoutine},
-	SiteToCheck:       {Harm: HarmRoutine},
-	AccreditationEnds: {Harm: HarmRoutine},
-	AgreementEnds:     {Harm: HarmRoutine},
-	ToSetUp:           {Harm: HarmRoutine},
-	ToImport:          {Harm: HarmRoutine, LeadsOn: true},
-	ToSecond:          {Harm: HarmCare, LeadsOn: true},
-	MergerToApprove:   {Harm: HarmCare},
+	UnitToConfirm:     {Harm: todo.HarmCare},
+	MonthToSign:       {Harm: todo.HarmRoutine, Section: todo.SectionSign},
+	DecreeMissing:     {Harm: todo.HarmRoutine},
+	AccreditationEnds: {Harm: todo.HarmRoutine},
+	AgreementEnds:     {Harm: todo.HarmRoutine},
+	ToSetUp:           {Harm: todo.HarmRoutine},
+	ToSecond:          {Harm: todo.HarmCare, LeadsOn: true},
 	Seconded:          toActOn,
-	ToReadmit:         {Harm: HarmRights},
-	Suspended:         toChase,
 
 	// After a restore or a repair.
-	ToCheckGap:    toWarn,
-	SetAsideCare:  toWarn,
 	ChartRestored: toWarn,
-	ToEnterAgain:  {Harm: HarmCare},
-	ToCheckRepair: {Harm: HarmRights},
-
-	ToDestroyFolder: {Harm: HarmRights},
 
 	// What ends on a date. A token is replaced in another program, and a stand-in's time may simply be over.
-	string(expiry.Grant):       {Harm: HarmCare},
-	string(expiry.ProgramKey):  {Harm: HarmRoutine, LeadsOn: true},
-	string(expiry.Certificate): {Harm: HarmRoutine},
+	string(expiry.Grant):       {Harm: todo.HarmCare},
+	string(expiry.ProgramKey):  {Harm: todo.HarmRoutine, LeadsOn: true},
+	string(expiry.Certificate): {Harm: todo.HarmRoutine},
 	string(expiry.Token):       toConsider,
 	string(expiry.Assignment):  toConsider,
 	string(expiry.Delegation):  toConsider,
@@ -280,7 +188,7 @@ var kinds = map[string]Kind{
 	GrantEnded:                 toWarn,
 	HiddenFromStaff:            toWarn,
 	TasksPassed:                toActOn,
-	NoDoseGiver:                {Harm: HarmSafety},
+	NoDoseGiver:                {Harm: todo.HarmSafety},
 
 	// Holds on erasure.
 	ToKnow + access.NoticeHoldUntold:    toOversee,
@@ -324,13 +232,19 @@ var kinds = map[string]Kind{
 	NewsRegistered:   toRead,
 }
 
-// Kinds returns the names of all kinds of task, sorted. A name that ends in a space stands for all that begin with it.
+// Kinds returns the names of the kinds of task that no feature declares, sorted. A name that ends in a space stands for all
+// that begin with it.
 func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// KindOf describes a value of TaskItem.Kind.
-func KindOf(name string) Kind {
-	kind, registered := kinds[name]
-	if !registered && strings.HasPrefix(name, ToKnow) { // the act of a refused step, or a notice of a newer release
+// KindOf describes the kind of a task that came from an Index.
+func KindOf(t todo.TaskItem) todo.Kind { return kindOf(&t) }
+
+func kindOf(t *todo.TaskItem) todo.Kind {
+	if t.Traits != nil {
+		return *t.Traits
+	}
+	kind, registered := kinds[t.Kind]
+	if !registered && strings.HasPrefix(t.Kind, ToKnow) { // the act of a refused step, or a notice of a newer release
 		return toActOn
 	}
 	return kind

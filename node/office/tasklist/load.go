@@ -3,7 +3,6 @@ package tasklist
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -12,7 +11,9 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/todo"
 	"serasi/node/office/renewal"
 	"serasi/node/platform/memindex"
 )
@@ -20,13 +21,11 @@ import (
 // A Loader collects the entries of the whole balai, and then replaces those of the index. Rows that do
 // not open are left out, and counted.
 type Loader struct {
-	index    *Index
-	staff    Staff
-	signed   []string
-	calendar care.Calendar
-	err      error // of reading those three
+	index *Index
+	inputs
+	err error // of reading the inputs
 
-	later []string // owners that Finish reads
+	later []rowcache.Key // of the owners that Finish reads
 
 	mu      sync.Mutex // guards those below
 	found   keptRows
@@ -45,19 +44,19 @@ type ownerTasks struct {
 	readLater bool
 }
 
-func (x *Index) newLoader() *Loader { return &Loader{index: x, staff: Staff{}, found: newKeptRows()} }
-
-func (l *Loader) readSettings(tx domain.Tx) (err error) {
-	if l.calendar, err = caseload.CalendarOf(tx); err != nil {
-		return err
-	}
-	l.signed, err = signedMonths(tx)
-	return errors.Join(err, readStaff(tx, l.staff))
-}
-
-func (x *Index) loaderForPass() *Loader {
-	l := x.newLoader()
-	l.err = x.cfg.Store.View(l.readSettings)
+// newLoader reads the inputs, and lets follower begin anew.
+func (x *Index) newLoader(follower *rowcache.Follower) *Loader {
+	l := &Loader{index: x, found: newKeptRows()}
+	l.err = x.cfg.Store.View(func(view domain.Tx) error {
+		follower.Begin(view)
+		tx := rowcache.Track(view)
+		for _, key := range inputKeys {
+			if err := follower.Derive(tx, key, func() error { return l.inputs.read(tx, key) }); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 	return l
 }
 
@@ -65,14 +64,11 @@ func (x *Index) loaderForPass() *Loader {
 // until Finish, which must be called.
 func (x *Index) BeginLoad() *Loader {
 	x.reading.Lock()
-	x.mu.Lock()
-	x.known, x.dirty = true, map[row]struct{}{}
-	x.mu.Unlock()
-	return x.loaderForPass()
+	return x.newLoader(&x.follower)
 }
 
 // CheckpointPart returns the index's share of a pass that only saves a checkpoint.
-func (x *Index) CheckpointPart() *memindex.Part { return x.loaderForPass().Part() }
+func (x *Index) CheckpointPart() *memindex.Part { return x.newLoader(new(rowcache.Follower)).Part() }
 
 // Part returns the index's share of the pass.
 func (l *Loader) Part() *memindex.Part {
@@ -81,18 +77,19 @@ func (l *Loader) Part() *memindex.Part {
 		// The calendar is an input, because reading it may read the case counters, which each new case changes.
 		Inputs: []any{l.index.cfg.Balai, l.staff, l.calendar},
 		Reader: func(tx domain.Tx) (func(memindex.Owner) (*ownerTasks, error), error) {
-			return l.index.readerWith(tx, l.staff, l.calendar).ofOwner, l.err
+			return l.index.reader(tx, l.inputs).ofOwner, l.err
 		},
-		Add:    func(owner string, t *ownerTasks) { l.add(owner, t, now) },
-		Failed: func(owner string, _ error) { l.later = append(l.later, owner) },
+		Follower: &l.index.follower,
+		Add:      func(owner string, t *ownerTasks) { l.add(owner, t, now) },
+		Failed:   func(owner string, _ error) { l.later = append(l.later, rowcache.Key{Owner: owner}) },
 	}.Part()
 }
 
 func (r *reader) ofOwner(o memindex.Owner) (*ownerTasks, error) {
 	readLater := o.Case != nil && caseload.LooksForDoubles(*o.Case)
-	err := r.eachStandalone(o.ID, func(_ row, t *entry, err error) { readLater = readLater || t != nil || err != nil })
-	if err != nil || readLater || o.Case == nil {
-		return &ownerTasks{readLater: readLater}, err
+	r.readRowsOf(o.ID, func(_ row, t *entry, err error) { readLater = readLater || t != nil || err != nil })
+	if readLater || o.Case == nil {
+		return &ownerTasks{readLater: readLater}, nil
 	}
 	since, err := r.knownSince(*o.Case)
 	if err != nil {
@@ -105,34 +102,9 @@ func (r *reader) ofOwner(o memindex.Owner) (*ownerTasks, error) {
 	return &ownerTasks{opened: since, entry: t}, err
 }
 
-// eachStandalone reads the rows that one owner has in standaloneTables, and for the node also the expiries.
-func (r *reader) eachStandalone(owner string, found func(row, *entry, error)) error {
-	if owner == domain.NodeOwner {
-		for _, source := range renewal.Sources {
-			t, err := r.ofExpiries(expiryRow(source))
-			found(t.at, t, err)
-		}
-	}
-	for name, how := range standaloneTables {
-		if !how.underCases && owner != domain.NodeOwner {
-			continue
-		}
-		err := r.tx.Each(name, owner, "", func(id string, decode func(any) error) (bool, error) {
-			at := row{name, owner, id}
-			t, err := r.ofRow(at, decode)
-			found(at, t, err)
-			return true, nil
-		})
-		if err != nil {
-			return fmt.Errorf("read %s: %w", name, err)
-		}
-	}
-	return nil
-}
-
 func (l *Loader) add(owner string, tasks *ownerTasks, now time.Time) {
 	if tasks.readLater {
-		l.later = append(l.later, owner)
+		l.later = append(l.later, rowcache.Key{Owner: owner})
 	}
 	if !tasks.opened.IsZero() {
 		l.index.noteOpening(tasks.opened)
@@ -144,7 +116,7 @@ func (l *Loader) add(owner string, tasks *ownerTasks, now time.Time) {
 	// The entry may have been derived on an earlier day.
 	t.age = t.age.at(now)
 	t.firstDue = firstDeadline(t.firstDue, t.tasks, now)
-	t.news = slices.DeleteFunc(t.news, func(w AssignedTask) bool { return !l.index.isRecent(w.Since) })
+	t.news = slices.DeleteFunc(t.news, func(w todo.Task) bool { return !isRecent(w.Since, now) })
 	l.keep(rowOf(domain.CaseID(owner)), t, nil)
 }
 
@@ -172,7 +144,7 @@ func (l *Loader) Finish(ctx context.Context, passErr error) error {
 	defer x.reading.Unlock()
 	err := cmp.Or(passErr, l.err)
 	if err == nil {
-		err = x.cfg.Store.View(func(tx domain.Tx) error { return l.readOwners(ctx, tx, append(l.later, domain.NodeOwner)) })
+		err = l.readRest(ctx)
 	}
 	if err != nil {
 		x.Stale()
@@ -182,82 +154,100 @@ func (l *Loader) Finish(ctx context.Context, passErr error) error {
 	return nil
 }
 
-func (l *Loader) readOwners(ctx context.Context, tx domain.Tx, owners []string) error {
-	r, err := l.index.reader(tx, l.staff)
-	if err != nil {
-		return err
-	}
-	for _, owner := range owners {
-		if err := ctx.Err(); err != nil {
+// readRest reads the rows of the node, and the owners in l.later.
+func (l *Loader) readRest(ctx context.Context) error {
+	x := l.index
+	return x.cfg.Store.View(func(view domain.Tx) error {
+		keys, err := x.keysOfNode(view)
+		if err != nil {
 			return err
 		}
-		if err := r.eachStandalone(owner, l.keep); err != nil {
-			return err
+		tx := rowcache.Track(view)
+		r := x.reader(tx, l.inputs)
+		for _, key := range append(keys, l.later...) {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
+			r.follow(tx, key, l.keep)
 		}
-		if owner != domain.NodeOwner {
-			at := rowOf(domain.CaseID(owner))
-			t, _, err := r.reread(at)
-			l.keep(at, t, err)
+		return nil
+	})
+}
+
+func (x *Index) keysOfNode(tx domain.Tx) (keys []rowcache.Key, _ error) {
+	for _, source := range renewal.Sources {
+		keys = append(keys, keyOfRow(expiryRow(source)))
+	}
+	for name := range x.sources {
+		ids, err := stored.IDs(tx, name, domain.NodeOwner)
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range ids {
+			if at := (row{name, domain.NodeOwner, id}); x.hasSource(at) {
+				keys = append(keys, keyOfRow(at))
+			}
 		}
 	}
-	return nil
+	return keys, nil
 }
 
 // readAll reads everything that can wait, after a change that concerns all cases.
 func (x *Index) readAll(ctx context.Context) error {
-	l := x.newLoader()
-	if err := x.cfg.Store.View(l.readSettings); err != nil {
-		return err
+	l := x.newLoader(&x.follower)
+	if l.err != nil {
+		return l.err
 	}
-	if err := x.cfg.Store.View(func(tx domain.Tx) error { return l.readStandalone(ctx, tx) }); err != nil {
-		return err
-	}
-	if err := x.cfg.Shares(func(tx domain.Tx, mine func(string) bool) error { return l.readCases(ctx, tx, mine) }); err != nil {
+	if err := x.cfg.Shares(func(tx domain.Tx, mine func(string) bool) error { return l.readShare(ctx, tx, mine) }); err != nil {
 		return fmt.Errorf("read what waits in the cases: %w", err)
+	}
+	if err := l.readRest(ctx); err != nil {
+		return err
 	}
 	l.install()
 	return nil
 }
 
-func (l *Loader) readStandalone(ctx context.Context, tx domain.Tx) error {
-	r, err := l.index.reader(tx, l.staff)
-	if err != nil {
-		return err
-	}
-	for name, how := range standaloneTables {
-		if !how.underCases {
-			continue
-		}
-		err := tx.All(name, func(owner, id string, decode func(any) error) (bool, error) {
-			if owner != domain.NodeOwner {
-				at := row{name, owner, id}
-				t, err := r.ofRow(at, decode)
-				l.keep(at, t, err)
-			}
-			return true, ctx.Err()
+// ownersWithRows returns those who have a row for a source, so that the other cases need not be searched for one.
+func (x *Index) ownersWithRows(tx domain.Tx) (map[string]bool, error) {
+	owners := map[string]bool{}
+	for _, name := range x.underCases {
+		err := stored.AllIDs(tx, name, func(owner, _ string) (bool, error) {
+			owners[owner] = true
+			return true, nil
 		})
 		if err != nil {
-			return fmt.Errorf("read %s: %w", name, err)
+			return nil, fmt.Errorf("read %s: %w", name, err)
 		}
 	}
-	return r.eachStandalone(domain.NodeOwner, l.keep)
+	delete(owners, domain.NodeOwner)
+	return owners, nil
 }
 
-func (l *Loader) readCases(ctx context.Context, tx domain.Tx, mine func(owner string) bool) error {
-	r, err := l.index.reader(tx, l.staff)
+func (l *Loader) readShare(ctx context.Context, view domain.Tx, mine func(owner string) bool) error {
+	withRows, err := l.index.ownersWithRows(view)
 	if err != nil {
 		return err
 	}
-	return tx.All(table.Cases, func(owner, _ string, decode func(any) error) (bool, error) {
-		if !mine(owner) {
+	tx, follower := rowcache.Track(view), &l.index.follower
+	r := l.index.reader(tx, l.inputs)
+	for owner := range withRows {
+		if mine(owner) && ctx.Err() == nil {
+			r.follow(tx, rowcache.Key{Owner: owner}, l.keep)
+		}
+	}
+	return domain.CasesTable.ScanAll(view, func(owner, _ string, decode func(*domain.Case) error) (bool, error) {
+		if !mine(owner) || withRows[owner] {
 			return true, ctx.Err()
 		}
-		var c domain.Case
 		var t *entry
-		err := decode(&c)
-		if err == nil {
-			t, err = r.ofCase(c)
-		}
+		err := follower.Derive(tx, rowcache.Key{Owner: owner}, func() (err error) {
+			var c domain.Case
+			if err = decode(&c); err == nil {
+				t, err = r.ofCase(c)
+			}
+			return err
+		})
 		l.keep(rowOf(domain.CaseID(owner)), t, err)
 		return true, ctx.Err()
 	})
@@ -269,11 +259,11 @@ func (l *Loader) install() {
 	defer x.mu.Unlock()
 	x.things, x.whom, x.about = l.found, newAudiences(), map[domain.CaseID]map[row]struct{}{}
 	x.unclassed, x.marked, x.cameIn = map[*kept]struct{}{}, map[*kept]struct{}{}, map[*kept]struct{}{}
-	x.arriving = map[*kept]struct{}{}
+	x.arriving, x.owned = map[*kept]struct{}{}, map[string][]row{}
 	x.tally = tally{cases: map[caseKind]map[caseTraits]*caseGroup{}, beds: map[care.ID]int{}}
 	for _, k := range l.inOrder {
 		x.list(k.more().at, k)
 	}
 	x.sortCases()
-	x.staff, x.lost, x.signed, x.calendar = l.staff, l.lost, l.signed, l.calendar
+	x.inputs, x.lost = l.inputs, l.lost
 }

@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 )
 
 // The kinds of news. News has the shape of a TaskItem but asks nothing of its reader, and Since
@@ -29,11 +30,11 @@ const (
 // newsLasts is how long something is news: over a weekend.
 const newsLasts = 3 * 24 * time.Hour
 
-func (x *Index) isRecent(t time.Time) bool { return t.Add(newsLasts).After(x.cfg.Clock()) }
+func isRecent(t, now time.Time) bool { return t.Add(newsLasts).After(now) }
 
 // newsOfHandoff returns the good news of a handoff. Bad news is a task.
-func (r *reader) newsOfHandoff(t *entry, h referral.Handoff) ([]AssignedTask, error) {
-	e := TaskItem{Handoff: h.ID, Balai: h.To, Since: h.Ticks.Answered}
+func newsOfHandoff(r *todo.Reader, h referral.Handoff) ([]todo.Task, error) {
+	e := todo.TaskItem{Handoff: h.ID, Balai: h.To, Since: h.Ticks.Answered}
 	for _, said := range h.Talk { // the tick is of the first answer, which may have been a question
 		if said.Act == "accept" || said.Act == "wait" {
 			e.Since = said.At
@@ -50,45 +51,45 @@ func (r *reader) newsOfHandoff(t *entry, h referral.Handoff) ([]AssignedTask, er
 	case h.Stage == "accepted" || h.Stage == "departed" || h.Stage == "in-service":
 		e.Kind = NewsAccepted
 	}
-	if e.Kind == "" || !r.isRecent(e.Since) {
+	if e.Kind == "" || !isRecent(e.Since, r.Clock()) {
 		return nil, nil
 	}
-	c, err := r.about(t, h.Case)
+	c, err := r.About(h.Case)
 	if c == nil || err != nil {
 		return nil, err
 	}
-	return []AssignedTask{{TaskItem: e, For: Assignees{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.ReadCase}}}, nil
+	return []todo.Task{{TaskItem: e, For: todo.Assignees{Users: r.Staff.Active(c.Lead), Roles: todo.Chiefs, May: domain.ReadCase}}}, nil
 }
 
 // newsOfCase returns what others did lately in an open case.
-func (r *reader) newsOfCase(f caseFile) (list []AssignedTask, err error) {
+func (r *reader) newsOfCase(f caseFile) (list []todo.Task, err error) {
 	c := f.Case
-	if !r.isRecent(c.Changed) {
+	if !isRecent(c.Changed, r.cfg.Clock()) {
 		return nil, nil
 	}
 	leadSince, err := caseload.LeadSince(r.tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
-	tell := func(user domain.UserID, may domain.Action, e TaskItem) {
+	tell := func(user domain.UserID, may domain.Action, e todo.TaskItem) {
 		// Whoever takes over many cases would otherwise get the news of each.
 		isBeforeLead := e.Kind != NewsRegistered && e.Since.Before(leadSince)
-		if e.Case = c.ID; user != "" && r.isRecent(e.Since) && !isBeforeLead {
-			list = append(list, AssignedTask{TaskItem: e, For: Assignees{Users: []domain.UserID{user}, May: may}})
+		if e.Case = c.ID; user != "" && isRecent(e.Since, r.cfg.Clock()) && !isBeforeLead {
+			list = append(list, todo.Task{TaskItem: e, For: todo.Assignees{Users: []domain.UserID{user}, May: may}})
 		}
 	}
 	if slices.Contains(r.staff[c.By].Roles, domain.FrontDesk) {
-		tell(c.By, domain.Find, TaskItem{Kind: NewsRegistered, Words: r.staff[c.Lead].Name, Since: c.Opened})
+		tell(c.By, domain.Find, todo.TaskItem{Kind: NewsRegistered, Words: r.staff[c.Lead].Name, Since: c.Opened})
 	}
 	if p := care.PlanOf(f.Plans).Current; p != nil && p.Data.ApprovedBy != c.Lead {
 		path := "/kasus/" + string(c.ID) + "/rencana"
-		tell(c.Lead, domain.ReadCase, TaskItem{Kind: NewsPlan, Path: path, Since: p.Data.Approved})
+		tell(c.Lead, domain.ReadCase, todo.TaskItem{Kind: NewsPlan, Path: path, Since: p.Data.Approved})
 	}
 	notes, err := noteindex.Of(r.tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
-	last := TaskItem{Kind: NewsNote}
+	last := todo.TaskItem{Kind: NewsNote}
 	for _, n := range notes.All {
 		if author, here := r.staff[n.By]; here && n.By != c.Lead && !n.Confidential && n.Written.After(last.Since) {
 			last.Words, last.Since = author.Name, n.Written
@@ -105,8 +106,8 @@ func (x *Index) newsFor(by domain.Actor) (list []candidate) {
 	defer x.mu.Unlock()
 	for k := range x.whom.of(asked...) {
 		for _, w := range k.more().news {
-			if x.isRecent(w.Since) && k.addresses(w.For, asked) {
-				list = append(list, candidate{AssignedTask: w, on: k.on(), veiled: true})
+			if isRecent(w.Since, x.cfg.Clock()) && k.addresses(w.For, asked) {
+				list = append(list, candidate{Task: w, on: k.on(), veiled: true})
 			}
 		}
 	}

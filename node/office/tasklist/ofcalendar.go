@@ -7,13 +7,9 @@ import (
 	"strconv"
 	"time"
 
-	"serasi/node/care/workshop"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
-	"serasi/node/office/publicrequest"
-	"serasi/node/platform/access"
+	"serasi/node/domain/todo"
 )
 
 // DecreeMissing is the kind of the task to enter the holidays of a year. Words holds the year.
@@ -31,17 +27,9 @@ func (x *Index) ofDecree(by domain.Actor, now time.Time) []candidate {
 	if year == 0 {
 		return nil
 	}
-	e := TaskItem{Kind: DecreeMissing, Words: strconv.Itoa(year), Path: "/kalender"}
-	return []candidate{{AssignedTask: AssignedTask{TaskItem: e, For: Assignees{May: domain.SetUp}}}}
+	e := todo.TaskItem{Kind: DecreeMissing, Words: strconv.Itoa(year), Path: "/kalender"}
+	return []candidate{{Task: todo.Task{TaskItem: e, For: todo.Assignees{May: domain.SetUp}}}}
 }
-
-// The kinds of a care.Booking.
-const (
-	bookedRequest = "request"
-	bookedTask    = "task"
-	bookedFitting = "fitting"
-	bookedCourse  = "course"
-)
 
 // Booked returns who is expected on some days, in the order of their times, for somebody who may close
 // those days. It shows of a case what TaskItems shows.
@@ -54,16 +42,14 @@ func (x *Index) Booked(ctx context.Context, by domain.Actor, days []domain.Day) 
 		return nil, err
 	}
 	err = x.cfg.Read(ctx, by, domain.SetUp, "calendar", func(tx *domain.GuardedTx) error {
-		ofCases, err1 := x.bookedInCases(tx, by, days)
-		askers, err2 := x.bookedAskers(tx, days)
-		courses, err3 := stored.Rows[workshop.Course](tx, table.Courses, domain.NodeOwner)
-		list = append(ofCases, askers...)
-		for _, c := range courses {
-			if day := c.ClosedOn(days); day != "" {
-				list = append(list, care.Booking{Kind: bookedCourse, Day: day, Name: c.Name, Path: "/kursus/" + string(c.ID)})
+		list, err = x.bookedInCases(tx, by, days)
+		for _, p := range x.providers {
+			if p.Bookings != nil {
+				more, moreErr := p.Bookings(tx, days, x.Now())
+				list, err = append(list, more...), cmp.Or(err, moreErr)
 			}
 		}
-		return cmp.Or(domain.JoinFieldErrors(f...), err1, err2, err3)
+		return cmp.Or(domain.JoinFieldErrors(f...), err)
 	})
 	if err != nil {
 		return nil, err
@@ -90,10 +76,7 @@ func (x *Index) bookedInCases(tx *domain.GuardedTx, by domain.Actor, days []doma
 	}
 	tasks, err := x.withPersons(tx, by, shown)
 	for _, e := range tasks {
-		b := care.Booking{Kind: bookedTask, Day: domain.DayOf(e.Due), Name: e.Name, Number: e.Number}
-		if e.Kind == DeviceAppointment {
-			b.Kind = bookedFitting
-		}
+		b := care.Booking{Kind: cmp.Or(KindOf(e).Booking, "task"), Day: domain.DayOf(e.Due), Name: e.Name, Number: e.Number}
 		if !e.At.IsZero() {
 			b.Time = e.At.Format("15:04")
 		}
@@ -105,46 +88,24 @@ func (x *Index) bookedInCases(tx *domain.GuardedTx, by domain.Actor, days []doma
 	return list, err
 }
 
-// appointmentsOn returns the fittings, and the tasks that have a time.
+func isBooking(t *todo.Task) bool { return t.Traits != nil && t.Traits.Booking != "" }
+
+// appointmentsOn returns the bookings of features, and the tasks that have a time.
 func (x *Index) appointmentsOn(days []domain.Day) (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.things.all {
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.At != "" && slices.Contains(days, d.Due) }) {
-			list = append(list, candidate{AssignedTask: x.task(d), on: k.on(), due: &d})
+			list = append(list, candidate{Task: x.task(d), on: k.on(), due: &d})
 		}
-		if !k.hasTask(DeviceAppointment) {
+		if !slices.ContainsFunc(k.tasks, func(w keptTask) bool { return isBooking(w.like) }) {
 			continue
 		}
 		for _, w := range k.allTasks() {
-			if w.Kind == DeviceAppointment && slices.Contains(days, domain.DayOf(w.Due)) {
-				list = append(list, candidate{AssignedTask: w, on: k.on()})
+			if isBooking(&w) && slices.Contains(days, domain.DayOf(w.Due)) {
+				list = append(list, candidate{Task: w, on: k.on()})
 			}
 		}
 	}
 	return list
-}
-
-// bookedAskers reads the cards, because an answered request keeps its appointment and waits for nobody.
-func (x *Index) bookedAskers(tx *domain.GuardedTx, days []domain.Day) (list []care.Booking, err error) {
-	if tx.May(access.AnswerRequests, nil) != nil {
-		return nil, nil
-	}
-	cards, err := publicrequest.Cards(tx)
-	now := x.cfg.Clock().In(x.cfg.Zone).Format("2006-01-02 15:04")
-	for _, q := range cards {
-		a := q.Appointment
-		if !slices.Contains(days, a.Day) || a.Key() <= now {
-			continue
-		}
-		if q.Case != "" {
-			if _, reads, err := tx.Listed(domain.ReadCase, q.Case); err != nil {
-				return nil, err
-			} else if !reads {
-				continue
-			}
-		}
-		list = append(list, care.Booking{Kind: bookedRequest, Day: a.Day, Time: a.Time, Number: q.ID.Number(), Path: "/permintaan/" + string(q.ID)})
-	}
-	return list, err
 }

@@ -7,6 +7,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 )
 
 // A caseFile holds the records that decide what waits in a case, apart from its tasks.
@@ -25,40 +26,42 @@ type caseFile struct {
 	Doubted   time.Time // the day, in the zone of the balai, on which words that may tell of a danger are to be checked
 }
 
+func chiefsAndDuty() []domain.Role { return append(slices.Clone(todo.Chiefs), todo.OnDuty) }
+
 func isBacklog(d care.Due) bool { return d.Backlog }
 
 // ofCase returns what waits in a case that this balai answers for or is about to.
-func ofCase(f caseFile, staff Staff) (list []AssignedTask) {
+func ofCase(f caseFile, staff todo.Staff) (list []todo.Task) {
 	c := f.Case
 	if c.State != domain.Open && c.State != domain.OnOffer && c.State != domain.Arriving {
 		return nil
 	}
-	about := TaskItem{Case: c.ID, Number: c.Number}
+	about := todo.TaskItem{Case: c.ID, Number: c.Number}
 	at := "/kasus/" + string(c.ID)
 	if !staff.Works(c.Lead) {
 		e := about
-		e.Kind, e.Path, e.Urgency, e.Since = NoWorker, at+"/tugaskan", urgent(c.Urgency), f.Since
+		e.Kind, e.Path, e.Urgency, e.Since = NoWorker, at+"/tugaskan", todo.Urgent(c.Urgency), f.Since
 		if c.Lead != "" {
 			e.Kind = WorkerLeft
 			if left := staff[c.Lead].Left; left.After(e.Since) {
 				e.Since = left
 			}
 		}
-		if e.Due = e.Since.Add(within); c.Urgency == domain.Within24h {
-			e.Due = e.Since.Add(atOnce)
+		if e.Due = e.Since.Add(todo.Within); c.Urgency == domain.Within24h {
+			e.Due = e.Since.Add(todo.AtOnce)
 		} else if f.InBacklog && e.Kind == NoWorker && e.Urgency == "" { // somebody looks after them already, on paper
-			e.Due = e.Since.Add(week)
+			e.Due = e.Since.Add(todo.Week)
 		}
 		if !f.Doubted.IsZero() {
-			e = e.doubting(f.Doubted, f.Doubted.Location())
+			e = e.Doubting(f.Doubted, f.Doubted.Location())
 		}
-		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Roles: append(slices.Clone(chiefs), OnDuty), May: domain.Assign}})
+		list = append(list, todo.Task{TaskItem: e, For: todo.Assignees{Roles: chiefsAndDuty(), May: domain.Assign}})
 	}
 	if f.needsBed() {
 		e := about
-		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/layanan#hunian", pressing(c), f.Since, f.Since.Add(within)
+		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/layanan#hunian", todo.Pressing(c), f.Since, f.Since.Add(todo.Within)
 		e.Form = at + "/hunian/masuk"
-		list = append(list, AssignedTask{TaskItem: e, For: staff.firstActiveOrChiefs(domain.AddToCase, c.Lead)})
+		list = append(list, todo.Task{TaskItem: e, For: staff.FirstActiveOrChiefs(domain.AddToCase, c.Lead)})
 	}
 	if c.State != domain.Open {
 		return list
@@ -66,20 +69,20 @@ func ofCase(f caseFile, staff Staff) (list []AssignedTask) {
 	if d := care.PlanOf(f.Plans).Draft; d != nil && d.Balai == f.Balai && len(d.Data.ToApprove()) == 0 {
 		e := about
 		e.Kind, e.Path, e.Since = ToApprove, at+"/rencana", d.Written
-		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.Assign}})
+		list = append(list, todo.Task{TaskItem: e, For: todo.Assignees{Roles: todo.Chiefs, May: domain.Assign}})
 	}
 	if h, still := f.refused(); still {
 		e := about
 		e.Kind, e.Path, e.Balai, e.Reason, e.Since = Ended+h.Stage, at+"/rujuk", h.To, h.Reason, h.Ended
 		if h.Summary != nil {
-			e.Urgency = urgent(h.Summary.Urgency)
+			e.Urgency = todo.Urgent(h.Summary.Urgency)
 		}
 		e.Due = h.Ended.Add(domain.Urgency(e.Urgency).Term())
-		who := Assignees{Roles: chiefs, May: domain.ReadCase}
+		who := todo.Assignees{Roles: todo.Chiefs, May: domain.ReadCase}
 		if staff.Works(c.Lead) {
 			who.Users = []domain.UserID{c.Lead}
 		}
-		list = append(list, AssignedTask{TaskItem: e, For: who})
+		list = append(list, todo.Task{TaskItem: e, For: who})
 	}
 	return list
 }
@@ -116,10 +119,10 @@ func isUnclassed(c domain.Case) bool {
 }
 
 // ofClasses returns who decides about n such cases, which wait as one.
-func ofClasses(n int) AssignedTask {
-	return AssignedTask{
-		TaskItem: TaskItem{Kind: ToClass, Count: n, Path: "/rahasia"},
-		For:      Assignees{Roles: []domain.Role{domain.Head}, May: domain.GrantSecrecy},
+func ofClasses(n int) todo.Task {
+	return todo.Task{
+		TaskItem: todo.TaskItem{Kind: ToClass, Count: n, Path: "/rahasia"},
+		For:      todo.Assignees{Roles: []domain.Role{domain.Head}, May: domain.GrantSecrecy},
 	}
 }
 

@@ -3,6 +3,7 @@ package tasklist
 import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 )
 
 // The kinds of tasks to ask the person whether somebody may hear how they are.
@@ -13,17 +14,17 @@ const (
 
 // ofUnasked lets the lead ask until the person has said yes or no. It has no deadline: somebody may
 // be too ill to answer. It names no asker, because every reader of a case sees what waits in it.
-func (r *reader) ofUnasked(c domain.Case) (list []AssignedTask, _ error) {
+func (r *reader) ofUnasked(c domain.Case) (list []todo.Task, _ error) {
 	if r.cfg.Unasked == nil || !r.staff.Works(c.Lead) { // first the case needs a worker
 		return nil, nil
 	}
 	people, err := r.cfg.Unasked(r.tx, c)
 	for _, a := range people {
-		e := TaskItem{Kind: AskForFamily, Words: a.Number, Case: c.ID, Number: c.Number, Since: a.Asked}
+		e := todo.TaskItem{Kind: AskForFamily, Words: a.Number, Case: c.ID, Number: c.Number, Since: a.Asked}
 		if e.Path = "/kasus/" + string(c.ID) + "/orang?tanya=" + string(a.ID); a.Came == care.ByReferral {
 			e.Kind, e.Words = AskForPartner, a.Office
 		}
-		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Users: []domain.UserID{c.Lead}, May: domain.WriteCase}})
+		list = append(list, todo.Task{TaskItem: e, For: todo.Assignees{Users: []domain.UserID{c.Lead}, May: domain.WriteCase}})
 	}
 	return list, err
 }

@@ -7,10 +7,9 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 )
 
 // The kinds of task to ask for a consent again because of the person's age.
@@ -26,19 +25,19 @@ const SentAfterWithdrawal = "sent after withdrawal"
 // never outlasts every case: what was sent stays sent, so the task's cause remains.
 const never = 100 * 365 * 24 * time.Hour
 
-func (r *reader) ofSentAfterWithdrawal(c domain.Case) (list []AssignedTask, _ error) {
-	consents, err := stored.Rows[domain.Consent](r.tx, table.Consents, c.ID)
+func (r *reader) ofSentAfterWithdrawal(c domain.Case) (list []todo.Task, _ error) {
+	consents, err := domain.ConsentsTable.Rows(r.tx, c.ID)
 	ended := func(c domain.Consent) bool { return c.Scope == domain.ForSharing && !c.Withdrawn.IsZero() }
 	if err != nil || !slices.ContainsFunc(consents, ended) {
 		return nil, err
 	}
 	check := func(to disclosure.Recipient, basis domain.Basis, sent time.Time) {
 		if cmp.Or(basis, domain.ByConsent) == domain.ByConsent && disclosure.WasWithdrawnAt(consents, to, sent) {
-			e := TaskItem{Kind: SentAfterWithdrawal, Number: c.Number, Path: "/privasi/insiden/baru", Since: sent}
-			list = append(list, AssignedTask{TaskItem: e, For: r.staff.officerOrHead()})
+			e := todo.TaskItem{Kind: SentAfterWithdrawal, Number: c.Number, Path: "/privasi/insiden/baru", Since: sent}
+			list = append(list, todo.Task{TaskItem: e, For: officerOrHead(r.staff)})
 		}
 	}
-	letters, err := stored.Rows[referral.PartnerReferral](r.tx, table.Outsides, c.ID)
+	letters, err := referral.OutsidesTable.Rows(r.tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -58,8 +57,8 @@ func (r *reader) ofSentAfterWithdrawal(c domain.Case) (list []AssignedTask, _ er
 }
 
 // officerOrHead is the data protection officer, or the head of a balai that has none.
-func (s Staff) officerOrHead() Assignees {
-	return s.escalate(TaskItem{}, domain.KeepPrivacy, domain.DPO, guards, time.Time{})[0].For
+func officerOrHead(s todo.Staff) todo.Assignees {
+	return s.Escalate(todo.TaskItem{}, domain.KeepPrivacy, domain.DPO, todo.Guards, time.Time{})[0].For
 }
 
 func (n dayNumber) date() time.Time {
@@ -67,19 +66,19 @@ func (n dayNumber) date() time.Time {
 }
 
 // ofConsents returns the task of the 18th birthday ahead of time, because nothing is written on that day.
-func (r *reader) ofConsents(c domain.Case, age ageGroup) (list []AssignedTask, _ error) {
+func (r *reader) ofConsents(c domain.Case, age ageGroup) (list []todo.Task, _ error) {
 	if age.first == 0 || c.State == domain.Arriving || !r.staff.Works(c.Lead) {
 		return nil, nil
 	}
-	consents, err := stored.Rows[domain.Consent](r.tx, table.Consents, c.ID)
+	consents, err := domain.ConsentsTable.Rows(r.tx, c.ID)
 	if err != nil || len(consents) == 0 {
 		return nil, err
 	}
 	born := domain.Born{First: age.first.date(), Last: age.last.date()}
 	at, adult := r.cfg.Clock(), born.AdultFrom()
-	task := func(kind string, since time.Time) AssignedTask {
-		e := TaskItem{Kind: kind, Case: c.ID, Number: c.Number, Since: since, Path: "/kasus/" + string(c.ID) + "/persetujuan/ulang"}
-		return AssignedTask{TaskItem: e, For: Assignees{Users: []domain.UserID{c.Lead}, May: domain.WriteCase}}
+	task := func(kind string, since time.Time) todo.Task {
+		e := todo.TaskItem{Kind: kind, Case: c.ID, Number: c.Number, Since: since, Path: "/kasus/" + string(c.ID) + "/persetujuan/ulang"}
+		return todo.Task{TaskItem: e, For: todo.Assignees{Users: []domain.UserID{c.Lead}, May: domain.WriteCase}}
 	}
 	if at.Before(adult) {
 		if due := caseload.ConsentsToRenew(r.cfg.Balai, born, consents, at); len(due) > 0 {

@@ -10,9 +10,9 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -26,9 +26,6 @@ const (
 	IncidentOpen  = "incident"       // nobody has seen to an incident
 )
 
-// SectionDanger comes before all other sections of a Day.
-const SectionDanger = "danger"
-
 // anySupervisor stands among the roles of a watch for the supervisors of all units.
 const anySupervisor domain.Role = "any supervisor"
 
@@ -36,7 +33,7 @@ const anySupervisor domain.Role = "any supervisor"
 const planWithin = 4 * time.Hour
 
 // isAlarm reports whether t stands above everything else.
-func (t TaskItem) isAlarm() bool {
+func isAlarm(t *todo.TaskItem) bool {
 	return len(t.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen, ClosedAtRisk}, t.Kind)
 }
 
@@ -46,22 +43,13 @@ func (f candidate) isOfArrival() bool {
 	return isComing && slices.Contains([]string{Travels, ToHandOver, DangerComes}, f.Kind)
 }
 
-// doubting makes t a task for the day on which words came that may tell of a danger.
-func (t TaskItem) doubting(came time.Time, zone *time.Location) TaskItem {
-	t.Doubt = true
-	if due := domain.DayOf(came.In(zone)).Plus(1).In(zone).Add(-time.Minute); t.Due.IsZero() || due.Before(t.Due) {
-		t.Due = due
-	}
-	return t
-}
-
 func isDoubt(d care.Due) bool { return d.What == danger.ToCheck }
 
 // A watch is what a marked case asks, and of whom. Each reader sees other signs, so what waits for
 // them is decided when they ask.
 type watch struct {
 	file caseload.DangerFile
-	who  Assignees
+	who  todo.Assignees
 }
 
 // readDanger adds the mark and the incidents of an open case to its entry.
@@ -77,7 +65,7 @@ func (r *reader) readDanger(t *entry, c domain.Case) error {
 		return nil
 	}
 	team, err := access.TeamOf(r.tx, c.ID)
-	t.watch = &watch{file: file.Lean(), who: Assignees{Users: []domain.UserID{c.Lead}, Roles: append(slices.Clone(chiefs), OnDuty)}}
+	t.watch = &watch{file: file.Lean(), who: todo.Assignees{Users: []domain.UserID{c.Lead}, Roles: chiefsAndDuty()}}
 	if c.Unit == "" {
 		t.watch.who.Roles = append(t.watch.who.Roles, anySupervisor)
 	}
@@ -89,58 +77,58 @@ func (r *reader) readDanger(t *entry, c domain.Case) error {
 }
 
 // ofIncident has an incident wait for the worker and the supervisor. The head hears of it if the case has no worker.
-func ofIncident(c domain.Case, id, reporter string, since time.Time, staff Staff) AssignedTask {
-	e := TaskItem{
+func ofIncident(c domain.Case, id, reporter string, since time.Time, staff todo.Staff) todo.Task {
+	e := todo.TaskItem{
 		Kind: IncidentOpen, Words: reporter, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/kejadian/" + id,
-		Since: since, Due: since.Add(atOnce), Urgency: domain.Within24h,
+		Since: since, Due: since.Add(todo.AtOnce), Urgency: domain.Within24h,
 	}
 	if !staff.Works(c.Lead) {
-		return AssignedTask{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.ReadCase}}
+		return todo.Task{TaskItem: e, For: todo.Assignees{Roles: todo.Chiefs, May: domain.ReadCase}}
 	}
-	return AssignedTask{
-		TaskItem: e, For: Assignees{Users: []domain.UserID{c.Lead}, Roles: []domain.Role{domain.Supervisor}, May: domain.ReadCase},
+	return todo.Task{
+		TaskItem: e, For: todo.Assignees{Users: []domain.UserID{c.Lead}, Roles: []domain.Role{domain.Supervisor}, May: domain.ReadCase},
 	}
 }
 
 // ofHandoffDanger returns what a mark asks in a handoff: a call to a balai that has not heard of it, and
 // attention for somebody who is expected and has no case here to carry the mark. Nobody tells the node
 // that either is done, so each waits for a day. Neither is asked about somebody who has died.
-func (r *reader) ofHandoffDanger(t *entry, id domain.HandoffID) ([]AssignedTask, error) {
+func ofHandoffDanger(r *todo.Reader, id domain.HandoffID) ([]todo.Task, error) {
 	var rec referral.Stored
 	var told referral.Told
-	if _, err := r.tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec); err != nil {
+	if _, err := referral.StoredHandoffsTable.Get(r.Tx, domain.NodeOwner, id, &rec); err != nil {
 		return nil, err
 	}
-	_, err := r.tx.Get(table.Correspondence, rec.Held, string(id), &told)
+	_, err := referral.ToldTable.Get(r.Tx, rec.Held, id, &told)
 	s := told.Current()
 	if err != nil || s == nil || len(s.Dangers) == 0 {
 		return nil, err
 	}
-	if t.on.died || rec.Died {
-		t.followsCase = true // the death may be taken back
+	if r.Case.Died != "" || rec.Died {
 		return nil, nil
 	}
-	e := TaskItem{Handoff: id, Balai: rec.From, Name: s.Initials, Dangers: s.Dangers, Urgency: domain.Within24h, Since: rec.Ticks.Answered}
+	e := todo.TaskItem{Handoff: id, Balai: rec.From, Name: s.Initials, Dangers: s.Dangers, Urgency: domain.Within24h}
+	e.Since = rec.Ticks.Answered
 	if told.Danger != nil && told.Danger.At.After(e.Since) {
 		e.Since = told.Danger.At
 	}
 	switch {
 	case told.DangerUnheard:
-		takenBack, err := r.deathTakenBack(t.on.id)
+		takenBack, err := deathTakenBack(r, r.Case.ID)
 		if err != nil {
 			return nil, err
 		}
 		e.Kind, e.Balai, e.Since = DangerUnheard, rec.To, told.Danger.At
-		until := e.Since.Add(within)
+		until := e.Since.Add(todo.Within)
 		if takenBack.After(e.Since) { // a mistaken death must not use up the day for the call
-			until = takenBack.Add(within)
+			until = takenBack.Add(todo.Within)
 		}
-		who := Assignees{Users: r.staff.active(t.on.lead), Roles: chiefs, May: domain.ReadCase}
-		return []AssignedTask{{TaskItem: e, For: who, From: e.Since.Add(telephoneAfter), Until: until}}, nil
-	case t.on.id == "" && rec.Box == referral.In && (rec.Stage == "accepted" || rec.Stage == "departed"):
+		who := todo.Assignees{Users: r.Staff.Active(r.Case.Lead), Roles: todo.Chiefs, May: domain.ReadCase}
+		return []todo.Task{{TaskItem: e, For: who, From: e.Since.Add(telephoneAfter), Until: until}}, nil
+	case r.Case.ID == "" && rec.Box == referral.In && (rec.Stage == "accepted" || rec.Stage == "departed"):
 		e.Kind = DangerComes
-		who := Assignees{Users: r.staff.active(rec.Worker, rec.Staff), Roles: append(slices.Clone(chiefs), OnDuty), May: domain.PrepareAnswer}
-		return []AssignedTask{{TaskItem: e, For: who, Until: e.Since.Add(within)}}, nil
+		who := todo.Assignees{Users: r.Staff.Active(rec.Worker, rec.Staff), Roles: chiefsAndDuty(), May: domain.PrepareAnswer}
+		return []todo.Task{{TaskItem: e, For: who, Until: e.Since.Add(todo.Within)}}, nil
 	}
 	return nil, nil
 }
@@ -162,29 +150,29 @@ func (x *Index) ofMark(tx domain.Tx, by domain.Actor, f candidate) (_ candidate,
 	}
 	newest, at := m.Signs[0], "/kasus/"+string(c.ID)
 	reach := caseload.Reach(tx, x.cfg.Authorizer, by, c)
-	f.TaskItem = TaskItem{Case: c.ID, Number: c.Number, Dangers: m.Kinds(), Since: newest.Since, Urgency: domain.Within24h, Path: at}
+	f.TaskItem = todo.TaskItem{Case: c.ID, Number: c.Number, Dangers: m.Kinds(), Since: newest.Since, Urgency: domain.Within24h, Path: at}
 	f.For.May, f.veiled, f.signs = reach, caseload.OnlyWatches(reach), m.Signs
 	isResponsible := by.User == c.Lead || slices.Contains(by.Roles, domain.Supervisor)
 	answers := f.inCase || isResponsible && reach == domain.ReadCase // the safety plan is in the file, which a suspension can close
-	switch review := m.Planned.Add(week); {
+	switch review := m.Planned.Add(todo.Week); {
 	case c.State == domain.Closed:
 		f.Kind, f.Path, f.Since = ClosedAtRisk, at+"/bahaya", c.Ended
 	case answers && m.Planned.IsZero() && c.InCare():
 		f.Kind, f.Path, f.Due = ToProtect, at+"/formulir/"+forms.SafetyPlan, newest.Since.Add(planWithin)
 		if newest.Form == registerimport.ImportedRegister { // the balai knew of it before, and many come at once
-			f.Due = newest.Since.Add(within)
+			f.Due = newest.Since.Add(todo.Within)
 		}
 	case !f.inCase && file.KnownTo(by.User, m.Signs).IsZero():
 		if f.Kind = InDanger; reach != domain.ReadCase {
 			f.Path = "/bahaya/" + string(c.ID)
 		}
 	case (f.inCase || reach == domain.ReadCase && isChief(by)) && !m.Planned.IsZero() && !review.After(x.cfg.Clock()):
-		f.Kind, f.Path, f.Urgency, f.Since, f.Due = ToReassess, at+"/bahaya", "", review, review.Add(within)
+		f.Kind, f.Path, f.Urgency, f.Since, f.Due = ToReassess, at+"/bahaya", "", review, review.Add(todo.Within)
 	default:
 		return f, false
 	}
 	if f.inCase && (f.Kind == ToReassess || f.Kind == ClosedAtRisk) {
-		f.Roles = chiefs
+		f.Roles = todo.Chiefs
 	} else if f.inCase {
 		f.Users, f.Roles = slices.DeleteFunc([]domain.UserID{c.Lead}, func(u domain.UserID) bool { return u == "" }), []domain.Role{domain.Supervisor}
 	}
@@ -201,7 +189,7 @@ func (x *Index) withMarks(tx domain.Tx, by domain.Actor, list []candidate) []can
 		if f.watch != nil {
 			f, waits = x.ofMark(tx, by, f)
 		}
-		if waits && (f.watch == nil && !f.isAlarm() || x.may(tx, by, f) == nil) {
+		if waits && (f.watch == nil && !isAlarm(&f.TaskItem) || x.may(tx, by, f) == nil) {
 			out = append(out, f)
 		}
 	}
@@ -227,22 +215,6 @@ func foldAlarms(list []candidate) []candidate {
 		}
 	}
 	return slices.DeleteFunc(list, func(f candidate) bool { return f.watch != nil && folded[f.Case] })
-}
-
-// kinOf returns the rows of the other cases of a person, which show the signs of this one.
-func (r *reader) kinOf(id domain.CaseID) (rows []row, err error) {
-	var c domain.Case
-	if found, err := r.tx.Get(table.Cases, string(id), string(id), &c); err != nil || !found {
-		for k := range r.marked { // an erased case no longer says whose it was
-			rows = append(rows, rowOf(k.id))
-		}
-		return rows, err
-	}
-	all, err := domain.CasesIncludingConfidential(r.tx, c)
-	for _, other := range all {
-		rows = append(rows, rowOf(other.ID))
-	}
-	return rows, err
 }
 
 // markedFor returns the marks that by sees in the cases that they read.

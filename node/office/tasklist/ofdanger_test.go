@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 )
 
@@ -86,7 +87,7 @@ func TestADeathSuspendsTheCallAboutAMark(t *testing.T) {
 
 	b.open("c1", die)
 	expectCall("after the death", false)
-	if told := b.told()[domain.Head]; !slices.Contains(told, tasklist.ToTellOfDeath) {
+	if told := b.told()[domain.Head]; !slices.Contains(told, todo.ToTellOfDeath) {
 		t.Errorf("the head is not asked to tell of the death: %q", told)
 	}
 	b.open("c1")

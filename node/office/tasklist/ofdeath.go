@@ -1,42 +1,22 @@
 package tasklist
 
 import (
-	"slices"
 	"time"
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/todo"
 )
 
-// The kinds of TaskItem after a death.
-const (
-	ToCloseAfterDeath = "death close" // the case is still open
-	ToTellOfDeath     = "death tell"  // another balai, a partner or an office still counts on the person
-)
-
-// outliveADeath are the tables whose rows may still wait when the person of their case has died: they
-// are owed to somebody else. All others fall silent, also those of a feature that is added later.
-var outliveADeath = []table.Name{table.TracingMatters, table.FieldCards,
-	table.Handoffs, table.Outsides, table.Nominees, table.LetterCards, table.PartnerReferralCards, table.RequestCards,
-	table.Requests, table.BreakGlass, table.Notices, table.Erasures, table.Drafts, table.Wishes, table.Retractions, table.Changes,
-	table.Reviews, table.SetAside,
-}
-
-// silenceIfDead keeps the entry, so that it is read again if the death is taken back.
-func (t *entry) silenceIfDead() {
-	if t.on.died && !slices.Contains(outliveADeath, t.at.table) {
-		t.tasks, t.news, t.followsCase = nil, nil, true
-	}
-}
+// ToCloseAfterDeath is the kind of task for a case that is still open after its person has died.
+const ToCloseAfterDeath = "death close"
 
 // deathTakenBack returns when a death was last taken back in the case of somebody who is alive, or zero.
-func (r *reader) deathTakenBack(id domain.CaseID) (time.Time, error) {
+func deathTakenBack(r *todo.Reader, id domain.CaseID) (time.Time, error) {
 	if id == "" {
 		return time.Time{}, nil
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](r.tx, table.Steps, id)
+	steps, err := domain.StepsTable.Rows(r.Tx, id)
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -44,16 +24,16 @@ func (r *reader) deathTakenBack(id domain.CaseID) (time.Time, error) {
 }
 
 // ofDeath is all that waits in the case of somebody who has died. One on offer waits until that has ended.
-func (r *reader) ofDeath(c domain.Case) []AssignedTask {
+func (r *reader) ofDeath(c domain.Case) []todo.Task {
 	if c.State != domain.Open {
 		return nil
 	}
-	e := TaskItem{
+	e := todo.TaskItem{
 		Kind: ToCloseAfterDeath, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/kematian", Since: c.Died.In(r.cfg.Zone),
 	}
-	who := Assignees{Roles: chiefs, May: domain.ReadCase}
+	who := todo.Assignees{Roles: todo.Chiefs, May: domain.ReadCase}
 	if r.staff.Works(c.Lead) {
-		who = Assignees{Users: []domain.UserID{c.Lead}, May: domain.ReadCase}
+		who = todo.Assignees{Users: []domain.UserID{c.Lead}, May: domain.ReadCase}
 	}
-	return []AssignedTask{{TaskItem: e, For: who}}
+	return []todo.Task{{TaskItem: e, For: who}}
 }

@@ -7,34 +7,13 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/staffing"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
 // MedicinesUnseen tells the lead that no nurse of the house or the team may see a resident's medicines. Words is the house.
 const MedicinesUnseen = "medicines unseen"
-
-// assignmentsRow is marked when an assignment or a grant changes. It is no stored row.
-var assignmentsRow = row{table: table.Assignments}
-
-// withAssignedCases replaces assignmentsRow by the cases whose tasks depend on who is in their team.
-func (x *Index) withAssignedCases(rows map[row]struct{}) {
-	if _, changed := rows[assignmentsRow]; !changed {
-		return
-	}
-	delete(rows, assignmentsRow)
-	for k := range x.things.all {
-		more := k.more()
-		isConfidentialResident := more.bed != "" && k.shared.Value().confidentiality != ""
-		if more.rounds != nil || more.watch != nil || isConfidentialResident {
-			rows[more.at] = struct{}{}
-		}
-		if k.shared.Value().delegates {
-			rows[rowOf(k.id)] = struct{}{}
-		}
-	}
-}
 
 // addGivers reads who could give the medicines of a case.
 func (r *reader) addGivers(to *rounds, c domain.Case) (err error) {
@@ -92,19 +71,19 @@ func (r *rounds) hasNurse(now time.Time) bool {
 }
 
 // ofUnseen returns the lead's task for a resident who has no nurse. A house without any staff does not use assignments.
-func (r *rounds) ofUnseen(now time.Time) []AssignedTask {
+func (r *rounds) ofUnseen(now time.Time) []todo.Task {
 	if r.house.ID == "" || !r.hasOrders(now) {
 		return nil
 	}
-	w := AssignedTask{TaskItem: r.about, For: Assignees{Users: []domain.UserID{r.lead}, May: domain.ReadCase}}
+	w := todo.Task{TaskItem: r.about, For: todo.Assignees{Users: []domain.UserID{r.lead}, May: domain.ReadCase}}
 	w.Kind, w.Words, w.Path = MedicinesUnseen, r.house.Name, "/kasus/"+string(w.Case)+"/orang#tim"
 	w.Since = r.lastChange()
-	return []AssignedTask{w}
+	return []todo.Task{w}
 }
 
 // foldsInto returns the house whose one task stands for w, or nil. In a house without staff each lead sees to their
 // own residents, until doses have gone unrecorded for a day.
-func (r *rounds) foldsInto(w AssignedTask, now time.Time) *access.Workplace {
+func (r *rounds) foldsInto(w todo.Task, now time.Time) *access.Workplace {
 	switch {
 	case w.Kind != ToGiveDose:
 		return nil
@@ -127,8 +106,8 @@ func foldRounds(list []candidate) []candidate {
 		}
 		if _, known := places[f.house.ID]; !known {
 			places[f.house.ID] = len(out)
-			task := TaskItem{Kind: ToGiveDose, Words: f.house.Name, Path: "/wisma/" + string(f.house.ID) + "/obat", Since: f.Since, Due: f.Due}
-			out = append(out, candidate{AssignedTask: AssignedTask{TaskItem: task}})
+			task := todo.TaskItem{Kind: ToGiveDose, Words: f.house.Name, Path: "/wisma/" + string(f.house.ID) + "/obat", Since: f.Since, Due: f.Due}
+			out = append(out, candidate{Task: todo.Task{TaskItem: task}})
 		}
 		task := &out[places[f.house.ID]]
 		task.Count++

@@ -9,38 +9,28 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/todo"
 	"serasi/node/office/renewal"
 	"serasi/node/platform/expiry"
+)
+
+// The kinds of task about what ends at a partner.
+const (
+	AccreditationEnds = "accreditation" // of a partner
+	AgreementEnds     = "agreement"     // with a partner, and no later one follows it
 )
 
 // GrantEnded tells its holder that a grant has run out, whether or not it hides anybody. Words is the group.
 const GrantEnded = "grant ended"
 
-// expiryOwner owns one row for each renewal.Source, whose id is its kind. They are no stored rows.
-const expiryOwner = "expiry"
+// expiryRow stands for all expiries of one kind. It is no stored row.
+func expiryRow(s renewal.Source) row { return row{id: "expiry " + string(s.Kind)} }
 
-func expiryRow(s renewal.Source) row { return row{owner: expiryOwner, id: string(s.Kind)} }
-
-// markExpiries notes which sources a write to a table may have changed.
-func (x *Index) markExpiries(t table.Name, id string) {
-	if t == table.Settings && id != profileRow.id { // which Wrote also puts for the settings of letters
-		return
-	}
-	for _, s := range renewal.Sources {
-		if slices.Contains(s.Tables, t) {
-			x.mu.Lock()
-			x.mark(expiryRow(s))
-			x.mu.Unlock()
-		}
-	}
-}
-
-// ofExpiries returns an entry even if nothing waits, so that it is read again when an account changes.
+// ofExpiries returns the reminders of an expiryRow.
 func (r *reader) ofExpiries(at row) (*entry, error) {
 	source, _ := domain.First(renewal.Sources, func(s renewal.Source) bool { return expiryRow(s) == at })
 	list, err := source.Read(r.tx, r.cfg.Zone)
-	t := &entry{at: at}
+	t := &entry{}
 	for _, e := range list {
 		if !e.Planned {
 			t.tasks = append(t.tasks, r.ofRenewal(source, e)...)
@@ -53,18 +43,18 @@ func (r *reader) ofExpiries(at row) (*entry, error) {
 }
 
 // ofRenewal reminds whoever can renew e. What supervisors renew also goes to the head in its last week.
-func (r *reader) ofRenewal(source renewal.Source, e expiry.Expiry) (list []AssignedTask) {
-	task := TaskItem{Kind: string(e.Kind), Words: e.Name, Path: e.Path, Due: e.Ends.Add(-time.Nanosecond).Truncate(time.Minute)}
+func (r *reader) ofRenewal(source renewal.Source, e expiry.Expiry) (list []todo.Task) {
+	task := todo.TaskItem{Kind: string(e.Kind), Words: e.Name, Path: e.Path, Due: e.Ends.Add(-time.Nanosecond).Truncate(time.Minute)}
 	if e.Detail != "" && e.Kind != expiry.Agreement { // whose words are released
 		task.Words += ", " + e.Detail
 	}
 	switch source.Role {
 	case "":
-		list = []AssignedTask{{TaskItem: task, For: Assignees{Users: []domain.UserID{e.Holder}}}}
+		list = []todo.Task{{TaskItem: task, For: todo.Assignees{Users: []domain.UserID{e.Holder}}}}
 	case domain.Supervisor:
-		list = r.staff.escalate(task, source.Right, source.Role, chiefs, task.Due.Add(-week))
+		list = r.staff.Escalate(task, source.Right, source.Role, todo.Chiefs, task.Due.Add(-todo.Week))
 	default:
-		list = []AssignedTask{{TaskItem: task, For: Assignees{Roles: []domain.Role{source.Role}, May: source.Right}}}
+		list = []todo.Task{{TaskItem: task, For: todo.Assignees{Roles: []domain.Role{source.Role}, May: source.Right}}}
 	}
 	for i, w := range list {
 		list[i].From = cmp.Or(w.From, e.RemindFrom(r.cfg.Zone))
@@ -80,20 +70,20 @@ func (r *reader) addCaseExpiries(t *entry, c domain.Case) error {
 	}
 	list, err := expiry.OfCase(r.tx, c.ID, r.cfg.Zone)
 	for _, e := range list {
-		task := TaskItem{Kind: string(e.Kind), Case: c.ID, Number: c.Number, Words: string(e.LastDay), Path: e.Path}
-		if e.Planned || slices.ContainsFunc(t.tasks, func(w AssignedTask) bool { return w.Kind == task.Kind && w.Words == task.Words }) {
+		task := todo.TaskItem{Kind: string(e.Kind), Case: c.ID, Number: c.Number, Words: string(e.LastDay), Path: e.Path}
+		if e.Planned || slices.ContainsFunc(t.tasks, func(w todo.Task) bool { return w.Kind == task.Kind && w.Words == task.Words }) {
 			continue
 		}
-		lead := Assignees{Users: []domain.UserID{c.Lead}, May: domain.ReadCase}
-		t.tasks = append(t.tasks, AssignedTask{TaskItem: task, For: lead, From: e.RemindFrom(r.cfg.Zone), Until: e.ListedUntil()})
+		lead := todo.Assignees{Users: []domain.UserID{c.Lead}, May: domain.ReadCase}
+		t.tasks = append(t.tasks, todo.Task{TaskItem: task, For: lead, From: e.RemindFrom(r.cfg.Zone), Until: e.ListedUntil()})
 	}
 	return err
 }
 
-func ofEndedGrant(e expiry.Expiry) AssignedTask {
-	return AssignedTask{
-		TaskItem: TaskItem{Kind: GrantEnded, Words: e.Detail, Path: "/akun", Since: e.Ends},
-		For:      Assignees{Users: []domain.UserID{e.Holder}},
+func ofEndedGrant(e expiry.Expiry) todo.Task {
+	return todo.Task{
+		TaskItem: todo.TaskItem{Kind: GrantEnded, Words: e.Detail, Path: "/akun", Since: e.Ends},
+		For:      todo.Assignees{Users: []domain.UserID{e.Holder}},
 		From:     e.Ends,
 		Until:    e.Ends.AddDate(0, 0, expiry.NoticeDays),
 	}

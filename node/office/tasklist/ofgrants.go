@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care/medchart"
 	"serasi/node/domain/staffing"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
 )
@@ -55,10 +56,10 @@ func (r *reader) addHiddenFromStaff(t *entry, c domain.Case) error {
 	}
 	for _, end := range slices.SortedFunc(maps.Keys(names), time.Time.Compare) {
 		slices.Sort(names[end])
-		e := TaskItem{Kind: HiddenFromStaff, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/orang#tim", Since: end}
+		e := todo.TaskItem{Kind: HiddenFromStaff, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/orang#tim", Since: end}
 		e.Words = strings.Join(slices.Compact(names[end]), ", ")
-		who := r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead)
-		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: who, From: end, Until: end.AddDate(0, 0, expiry.NoticeDays)})
+		who := r.staff.FirstActiveOrChiefs(domain.ReadCase, c.Lead)
+		t.tasks = append(t.tasks, todo.Task{TaskItem: e, For: who, From: end, Until: end.AddDate(0, 0, expiry.NoticeDays)})
 	}
 	return nil
 }
@@ -118,7 +119,7 @@ func confidentialLines(chart *medchart.Chart) (list []confidentialLine) {
 }
 
 // expectsGiver reports whether a nurse or carer should give the doses of r. At a balai that has neither, the leads do.
-func (s Staff) expectsGiver(r *rounds) bool {
+func expectsGiver(s todo.Staff, r *rounds) bool {
 	leadIsNurse := s.Works(r.lead) && slices.Contains(s[r.lead].Roles, staffing.Nurse)
 	switch {
 	case r.hasLeft, leadIsNurse:
@@ -139,26 +140,26 @@ func (s Staff) expectsGiver(r *rounds) bool {
 
 // ofNoGiver returns the head's task if no nurse or carer may give all doses. It leads to the page that fixes the cause.
 // The head may lack the grant, so it is the same for all such residents of a house.
-func (r *rounds) ofNoGiver(now time.Time) (_ AssignedTask, found bool) {
+func (r *rounds) ofNoGiver(now time.Time) (_ todo.Task, found bool) {
 	if r == nil || !r.expectsGiver {
-		return AssignedTask{}, false
+		return todo.Task{}, false
 	}
 	if r.hasNurse(now) || !r.hasOrders(now) {
-		return AssignedTask{}, false
+		return todo.Task{}, false
 	}
 	house := cmp.Or(r.house, r.home)
-	e := TaskItem{Kind: NoDoseGiver, Words: house.Name, Path: "/penugasan/" + string(house.ID), Urgency: domain.Within24h}
+	e := todo.TaskItem{Kind: NoDoseGiver, Words: house.Name, Path: "/penugasan/" + string(house.ID), Urgency: domain.Within24h}
 	needed := domain.Case{Confidentiality: slices.Concat(r.groups, r.medicineGroups(now))}
 	for _, user := range slices.Concat(r.nurses, r.carers) {
 		if !r.isNurse(user, now) && !r.isGivingCarer(user, now) {
 			continue
 		}
 		if user == r.lead || needed.OpensTo(groupsAt(r.grants, user, now)) {
-			return AssignedTask{}, false
+			return todo.Task{}, false
 		}
 		e.Path = "/izin"
 	}
-	return AssignedTask{TaskItem: e, For: Assignees{Roles: []domain.Role{domain.Head}, May: domain.Oversee}}, true
+	return todo.Task{TaskItem: e, For: todo.Assignees{Roles: []domain.Role{domain.Head}, May: domain.Oversee}}, true
 }
 
 // ofDormitoriesWithoutGiver returns one task for each house and cause. The caller holds mu.
@@ -166,7 +167,7 @@ func (x *Index) ofDormitoriesWithoutGiver(now time.Time) (list []candidate) {
 	for k := range x.whom.of(addressee{role: domain.Head}) {
 		w, found := k.more().rounds.ofNoGiver(now)
 		if found && !slices.ContainsFunc(list, func(f candidate) bool { return f.Words == w.Words && f.Path == w.Path }) {
-			list = append(list, candidate{AssignedTask: w})
+			list = append(list, candidate{Task: w})
 		}
 	}
 	return list

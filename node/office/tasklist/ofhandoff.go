@@ -7,6 +7,7 @@ import (
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 )
 
 // The kinds of tasks that notes on a handoff cause.
@@ -64,41 +65,41 @@ func ordinaryKind(h referral.Handoff, j journey.Journey) string {
 }
 
 // ofHandoff returns the paperwork that waits for this balai in a handoff. Here is the case, if there is one here.
-func ofHandoff(h referral.Handoff, here *domain.Case, staff Staff) (list []AssignedTask) {
+func ofHandoff(h referral.Handoff, here *domain.Case, staff todo.Staff) (list []todo.Task) {
 	e, j := taskOfHandoff(h, here), journey.Of(h)
-	who := Assignees{Roles: workers, May: domain.PrepareAnswer}
+	who := todo.Assignees{Roles: todo.Workers, May: domain.PrepareAnswer}
 	if here != nil {
-		who = Assignees{Roles: chiefs, May: domain.ReadCase}
+		who = todo.Assignees{Roles: todo.Chiefs, May: domain.ReadCase}
 		if staff.Works(here.Lead) {
 			who.Users = append(who.Users, here.Lead)
 		}
 	}
-	who.Users = append(who.Users, staff.active(h.Staff)...)
+	who.Users = append(who.Users, staff.Active(h.Staff)...)
 	for _, step := range j.OurSteps() {
 		if task, isForHeads := taskForHeads(h, step.State, e); isForHeads {
-			list = append(list, AssignedTask{TaskItem: task, For: Assignees{Roles: []domain.Role{domain.Head}, May: who.May}})
+			list = append(list, todo.Task{TaskItem: task, For: todo.Assignees{Roles: []domain.Role{domain.Head}, May: who.May}})
 		}
 	}
 	if e.Urgency == domain.Within24h && j.Has(journey.Undelivered) {
 		call := e
 		call.Kind, call.Due = ToTelephone, h.Created.Add(telephoneAfter)
-		list = append(list, AssignedTask{TaskItem: call, For: who, From: call.Due})
+		list = append(list, todo.Task{TaskItem: call, For: who, From: call.Due})
 	}
 	if e.Kind = ordinaryKind(h, j); e.Kind != "" {
-		list = append(list, AssignedTask{TaskItem: withDeadlineAndForm(e, h, j), For: who})
+		list = append(list, todo.Task{TaskItem: withDeadlineAndForm(e, h, j), For: who})
 	}
 	return list
 }
 
 // taskOfHandoff is what all tasks of a handoff have in common.
-func taskOfHandoff(h referral.Handoff, here *domain.Case) TaskItem {
-	e := TaskItem{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
+func taskOfHandoff(h referral.Handoff, here *domain.Case) todo.TaskItem {
+	e := todo.TaskItem{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
 	if h.Box == referral.Out {
 		e.Balai = h.To
 	}
 	e.NeedsBed = h.Box == referral.In && h.Residential && h.Ended.IsZero()
 	if s := h.Summary; s != nil {
-		e.Name, e.Number, e.Urgency = s.Initials, s.Number, urgent(s.Urgency)
+		e.Name, e.Number, e.Urgency = s.Initials, s.Number, todo.Urgent(s.Urgency)
 		if here == nil { // a case has a row of its own for that
 			e.Dangers = s.Dangers
 		}
@@ -110,18 +111,18 @@ func taskOfHandoff(h referral.Handoff, here *domain.Case) TaskItem {
 }
 
 // taskForHeads returns the task for a step that only a head can take, and reports whether state is such a step.
-func taskForHeads(h referral.Handoff, state journey.State, e TaskItem) (_ TaskItem, isForHeads bool) {
+func taskForHeads(h referral.Handoff, state journey.State, e todo.TaskItem) (_ todo.TaskItem, isForHeads bool) {
 	switch state {
 	case journey.Reconcile:
-		e.Kind, e.Urgency, e.Since, e.Due = ToReconcile, "", h.Unreconciled, h.Unreconciled.Add(within)
+		e.Kind, e.Urgency, e.Since, e.Due = ToReconcile, "", h.Unreconciled, h.Unreconciled.Add(todo.Within)
 	case journey.Trouble:
 		e.Kind, e.Due = Troubled, e.Since
 	case journey.Stopped:
-		e.Kind, e.Since, e.Due = ToStop, h.Stopped, h.Stopped.Add(within)
+		e.Kind, e.Since, e.Due = todo.ToStop, h.Stopped, h.Stopped.Add(todo.Within)
 	case journey.Died:
-		e.Kind, e.Urgency = ToTellOfDeath, ""
+		e.Kind, e.Urgency = todo.ToTellOfDeath, ""
 		if !h.Stopped.IsZero() { // it is zero at a destination whose sender has not heard of the death
-			e.Since, e.Due = h.Stopped, h.Stopped.Add(within)
+			e.Since, e.Due = h.Stopped, h.Stopped.Add(todo.Within)
 		}
 		return e, !h.CareContinues() // ofDeathInCare has that task
 	default:
@@ -131,7 +132,7 @@ func taskForHeads(h referral.Handoff, state journey.State, e TaskItem) (_ TaskIt
 }
 
 // withDeadlineAndForm completes the task for a step on the ordinary way. People's deadlines come before the ledger's.
-func withDeadlineAndForm(e TaskItem, h referral.Handoff, j journey.Journey) TaskItem {
+func withDeadlineAndForm(e todo.TaskItem, h referral.Handoff, j journey.Journey) todo.TaskItem {
 	dueBy := func(due time.Time) {
 		if e.Due.IsZero() || due.Before(e.Due) {
 			e.Due = due
@@ -145,7 +146,7 @@ func withDeadlineAndForm(e TaskItem, h referral.Handoff, j journey.Journey) Task
 	case e.Kind == Answered:
 		e.Act = "close"
 	case e.Kind == ToHandOver:
-		dueBy(j.Since.Add(within))
+		dueBy(j.Since.Add(todo.Within))
 	case e.Kind == ToAgreeToCancel:
 		e.Since, e.NeedsBed = cmp.Or(h.CancelAsked, h.Created), false
 		dueBy(journey.DueOf(h, journey.Cancelling))
@@ -166,22 +167,22 @@ func handoverPath(id domain.HandoffID) string { return "/rujukan/" + string(id) 
 
 // ofPrepared returns for whom an offer, a letter to a partner or an answer waits before
 // it leaves the balai.
-func ofPrepared(p referral.Draft, c *domain.Case, staff Staff) []AssignedTask {
-	e := TaskItem{Balai: p.To, Since: p.Changed, Path: "/rujukan/disiapkan/" + p.ID}
+func ofPrepared(p referral.Draft, c *domain.Case, staff todo.Staff) []todo.Task {
+	e := todo.TaskItem{Balai: p.To, Since: p.Changed, Path: "/rujukan/disiapkan/" + p.ID}
 	if p.Partner != "" {
 		e.Balai, e.Words = "", p.Partner
 	}
 	if c != nil {
-		e.Case, e.Number, e.Urgency = c.ID, c.Number, urgent(c.Urgency)
+		e.Case, e.Number, e.Urgency = c.ID, c.Number, todo.Urgent(c.Urgency)
 	}
-	who := staff.firstActiveOrChiefs(domain.PrepareOffer, p.By)
+	who := staff.FirstActiveOrChiefs(domain.PrepareOffer, p.By)
 	if p.What.Handoff != "" {
 		who.May = domain.PrepareAnswer
 	}
 	switch p.State {
 	case referral.PreparedWaiting:
-		e.Kind, e.Act, e.Due = ToSign, p.What.Act, p.Changed.Add(within)
-		who = Assignees{Roles: []domain.Role{domain.Head}, May: who.May}
+		e.Kind, e.Act, e.Due = ToSign, p.What.Act, p.Changed.Add(todo.Within)
+		who = todo.Assignees{Roles: []domain.Role{domain.Head}, May: who.May}
 	case referral.PreparedReturned:
 		e.Kind = SentBack
 	case referral.PreparedDraft:
@@ -192,5 +193,5 @@ func ofPrepared(p referral.Draft, c *domain.Case, staff Staff) []AssignedTask {
 	default:
 		return nil
 	}
-	return []AssignedTask{{TaskItem: e, For: who, Prepares: p.What.Handoff}}
+	return []todo.Task{{TaskItem: e, For: who, Prepares: p.What.Handoff}}
 }

@@ -7,6 +7,7 @@ import (
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -26,9 +27,9 @@ const (
 
 const (
 	// journeyTakes is when both balai are asked about somebody on the road.
-	journeyTakes = 2 * within
+	journeyTakes = 2 * todo.Within
 	// handoverTakes is how long after the arrival an unsigned handover goes to both heads.
-	handoverTakes = 3 * within
+	handoverTakes = 3 * todo.Within
 )
 
 // A traveller is the person of a transfer who has set out, with those who are asked about them.
@@ -36,53 +37,52 @@ type traveller struct {
 	notedHandoff
 	journey journey.Journey
 	here    *domain.Case // nil if the file has not come
-	heads   Assignees
-	leads   Assignees // the lead, the supervisors and the heads
+	heads   todo.Assignees
+	leads   todo.Assignees // the lead, the supervisors and the heads
 }
 
 // ofJourney returns the tasks that keep somebody from being forgotten between two balai.
-func (r *reader) ofJourney(t *entry, h notedHandoff) ([]AssignedTask, error) {
+func ofJourney(r *todo.Reader, h notedHandoff) ([]todo.Task, error) {
 	place := journey.PlaceOf(h.Stored)
 	isBetweenBalai := place.HasLeftSender() || h.CareContinues()
 	hasLaterWord := place == journey.HandedOver || h.AfterLapse == referral.LapseReplaced
 	if !isBetweenBalai || hasLaterWord {
 		return nil, nil
 	}
-	c, err := r.about(t, h.Case)
+	c, err := r.About(h.Case)
 	if err != nil {
 		return nil, err
 	}
-	p := traveller{notedHandoff: h, here: c, leads: Assignees{Roles: chiefs, May: domain.PrepareAnswer}}
+	p := traveller{notedHandoff: h, here: c, leads: todo.Assignees{Roles: todo.Chiefs, May: domain.PrepareAnswer}}
 	shown := h.Shown()
 	switch {
 	case c != nil:
-		p.leads.Users, p.leads.May = r.staff.active(c.Lead), domain.ReadCase
-		t.followsCase = !journey.IsOver(shown) || c.Unsettled == h.ID // a death, or a later move, may be taken back
-		shown, err = journey.WithCase(r.tx, shown, *c)
+		p.leads.Users, p.leads.May = r.Staff.Active(c.Lead), domain.ReadCase
+		shown, err = journey.WithCase(r.Tx, shown, *c)
 	case h.Case != "": // erased
 		return nil, nil
 	default:
-		err = r.applyHandoffConfidentiality(t, h.ID)
+		err = applyHandoffConfidentiality(r, h.ID)
 	}
 	if err != nil {
 		return nil, err
 	}
-	p.journey, p.heads = journey.Of(shown), Assignees{Roles: []domain.Role{domain.Head}, May: p.leads.May}
-	list, err := r.ofTravellersSteps(p)
+	p.journey, p.heads = journey.Of(shown), todo.Assignees{Roles: []domain.Role{domain.Head}, May: p.leads.May}
+	list, err := ofTravellersSteps(r, p)
 	hasDied := shown.Died || c != nil && c.Died != ""
 	if err != nil || hasDied {
 		return list, err
 	}
-	earlier, err := r.ofEarlierLapse(p)
+	earlier, err := ofEarlierLapse(r, p)
 	return slices.Concat(list, earlier, p.ofDelay(), p.ofUnheardArrival(), p.ofCareAfterEnd()), err
 }
 
 // ofTravellersSteps returns a task for each step that is about where the person is, or follows the end. ofHandoff has the others.
-func (r *reader) ofTravellersSteps(p traveller) (list []AssignedTask, _ error) {
+func ofTravellersSteps(r *todo.Reader, p traveller) (list []todo.Task, _ error) {
 	for _, step := range p.journey.OurSteps() {
 		switch step.State {
 		case journey.Locate:
-			asked, err := r.ofUnknownPlace(p)
+			asked, err := ofUnknownPlace(r, p)
 			if err != nil {
 				return nil, err
 			}
@@ -98,7 +98,7 @@ func (r *reader) ofTravellersSteps(p traveller) (list []AssignedTask, _ error) {
 			w.Form = "/kasus/" + string(p.Case) + "/rujuk"
 			list = append(list, w)
 		case journey.Died:
-			list = append(list, p.ofDeathInCare(r.cfg.Zone)...)
+			list = append(list, p.ofDeathInCare(r.Zone)...)
 		default:
 		}
 	}
@@ -106,19 +106,19 @@ func (r *reader) ofTravellersSteps(p traveller) (list []AssignedTask, _ error) {
 }
 
 // task is due as soon as it appears.
-func (p traveller) task(kind string, who Assignees, since time.Time) AssignedTask {
-	e := TaskItem{Kind: kind, Handoff: p.ID, Balai: p.From, Since: since, Due: since, Urgency: domain.Within24h}
+func (p traveller) task(kind string, who todo.Assignees, since time.Time) todo.Task {
+	e := todo.TaskItem{Kind: kind, Handoff: p.ID, Balai: p.From, Since: since, Due: since, Urgency: domain.Within24h}
 	if p.Box == referral.Out {
 		e.Balai = p.To
 	}
-	return AssignedTask{TaskItem: e, For: who}
+	return todo.Task{TaskItem: e, For: who}
 }
 
-func (p traveller) ofDelay() []AssignedTask {
+func (p traveller) ofDelay() []todo.Task {
 	if journey.HasEnded(p.Handoff) {
 		return nil
 	}
-	var w AssignedTask
+	var w todo.Task
 	switch p.journey.Place {
 	case journey.OnTheWay:
 		w = p.task(ArrivalLate, p.leads, p.journey.Since.Add(journeyTakes))
@@ -129,22 +129,22 @@ func (p traveller) ofDelay() []AssignedTask {
 		return nil
 	}
 	w.From = w.Since
-	return []AssignedTask{w}
+	return []todo.Task{w}
 }
 
 // ofUnheardArrival has the destination phone a sender that may still have the person on its round and its roll call.
-func (p traveller) ofUnheardArrival() []AssignedTask {
+func (p traveller) ofUnheardArrival() []todo.Task {
 	isHere := p.Box == referral.In && p.here != nil && p.here.AwaitsHandover()
 	isUnheard := !p.Sender.Last && p.Sender.Outage.Cause != ""
 	needsCall := isHere && isUnheard && p.Departed.IsZero()
 	if !needsCall {
 		return nil
 	}
-	return []AssignedTask{p.task(NoteUnheard, p.leads, p.Arrived)}
+	return []todo.Task{p.task(NoteUnheard, p.leads, p.Arrived)}
 }
 
 // ofDeathInCare asks to end the stay of somebody who has died at the destination of an ended transfer.
-func (p traveller) ofDeathInCare(zone *time.Location) []AssignedTask {
+func (p traveller) ofDeathInCare(zone *time.Location) []todo.Task {
 	if !p.CareContinues() || p.here == nil {
 		return nil
 	}
@@ -152,13 +152,13 @@ func (p traveller) ofDeathInCare(zone *time.Location) []AssignedTask {
 	if p.here.Died != "" {
 		since = p.here.Died.In(zone)
 	}
-	w := p.task(ToTellOfDeath, p.heads, since)
+	w := p.task(todo.ToTellOfDeath, p.heads, since)
 	w.Form, w.Urgency, w.Due = w.Page()+formsBelow[ToConfirmReturn], "", time.Time{}
-	return []AssignedTask{w}
+	return []todo.Task{w}
 }
 
 // ofCareAfterEnd returns the calls to make while somebody lives at the destination of a transfer that has ended.
-func (p traveller) ofCareAfterEnd() []AssignedTask {
+func (p traveller) ofCareAfterEnd() []todo.Task {
 	if !journey.HasEnded(p.Handoff) || p.journey.Place != journey.Arrived {
 		return nil
 	}
@@ -168,7 +168,7 @@ func (p traveller) ofCareAfterEnd() []AssignedTask {
 		if !isServed || !lacksChart {
 			return nil
 		}
-		return []AssignedTask{p.task(ChartClosedThere, p.leads, p.Ended)}
+		return []todo.Task{p.task(ChartClosedThere, p.leads, p.Ended)}
 	}
 	w := p.task(LapsedHere, p.heads, p.Ended)
 	if p.Stage == "cancelled" {
@@ -176,62 +176,62 @@ func (p traveller) ofCareAfterEnd() []AssignedTask {
 	}
 	switch {
 	case p.CareContinues():
-		return []AssignedTask{w}
+		return []todo.Task{w}
 	case p.here == nil && p.followsMoves(): // without a case, nothing records what became of the person
-		w.Until = p.Ended.Add(week)
-		return []AssignedTask{w}
+		w.Until = p.Ended.Add(todo.Week)
+		return []todo.Task{w}
 	}
 	return nil
 }
 
 // ofUnknownPlace asks the lead and the nurses, because the person gets no dose until somebody says where they are.
-func (r *reader) ofUnknownPlace(p traveller) ([]AssignedTask, error) {
+func ofUnknownPlace(r *todo.Reader, p traveller) ([]todo.Task, error) {
 	if p.here == nil || !p.here.InCare() {
 		return nil, nil
 	}
-	nurses, err := r.nursesOf(p.Case)
+	nurses, err := access.NursesOf(r.Tx, p.Case, r.Staff)
 	if err != nil {
 		return nil, err
 	}
 	since := slices.MaxFunc([]time.Time{p.Ended, p.Left}, time.Time.Compare)
-	forLead := p.task(ToLocate, r.staff.firstActiveOrChiefs(domain.ReadCase, p.here.Lead), since)
+	forLead := p.task(ToLocate, r.Staff.FirstActiveOrChiefs(domain.ReadCase, p.here.Lead), since)
 	forNurses := forLead
-	forNurses.For = Assignees{Users: nurses, May: access.Assist, Not: p.here.Lead}
+	forNurses.For = todo.Assignees{Users: nurses, May: access.Assist, Not: p.here.Lead}
 	forNurses.Case, forNurses.Handoff, forNurses.Path = p.Case, "", "/dampingan/"+string(p.Case)+"/obat"
 	if len(nurses) == 0 {
-		return []AssignedTask{forLead}, nil
+		return []todo.Task{forLead}, nil
 	}
-	return []AssignedTask{forLead, forNurses}, nil
+	return []todo.Task{forLead, forNurses}, nil
 }
 
 // ofEarlierLapse keeps the task that a release before 1.0 gave for a week after a lapse on the road. Its person is not away.
-func (r *reader) ofEarlierLapse(p traveller) ([]AssignedTask, error) {
+func ofEarlierLapse(r *todo.Reader, p traveller) ([]todo.Task, error) {
 	isEarlierLapse := p.Box == referral.Out && p.Stage == "lapsed" && !p.Moves.OutlastsEnd
 	isAnswered := p.BackAtSender || !p.Aside.IsZero() || p.here != nil && p.here.Unsettled == p.ID
 	if !isEarlierLapse || isAnswered || !p.journey.Place.IsOnTheRoad() {
 		return nil, nil
 	}
-	list, err := r.ofUnknownPlace(p)
+	list, err := ofUnknownPlace(r, p)
 	for i := range list {
-		list[i].Until = list[i].Since.Add(week)
+		list[i].Until = list[i].Since.Add(todo.Week)
 	}
 	return list, err
 }
 
 // ofOverruledReturn tells the sender for a week that the destination has taken over somebody whom staff here recorded as back.
 // The nurses are not told who it is, because they may no longer open the case.
-func (r *reader) ofOverruledReturn(t *entry, h notedHandoff) ([]AssignedTask, error) {
-	c, err := r.about(t, h.Case)
+func ofOverruledReturn(r *todo.Reader, h notedHandoff) ([]todo.Task, error) {
+	c, err := r.About(h.Case)
 	if c == nil {
 		return nil, err
 	}
-	leadAndChiefs := Assignees{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.FollowUp}
+	leadAndChiefs := todo.Assignees{Users: r.Staff.Active(c.Lead), Roles: todo.Chiefs, May: domain.FollowUp}
 	forLead := traveller{notedHandoff: h}.task(ReturnOverruled, leadAndChiefs, h.Ended)
-	forLead.Number, forLead.Until = c.Number, h.Ended.Add(week)
+	forLead.Number, forLead.Until = c.Number, h.Ended.Add(todo.Week)
 	forNurses := forLead
-	forNurses.Path, forNurses.For = "/", Assignees{Users: r.staff.active(h.Nurses...), May: access.Assist, Not: c.Lead, Still: true}
+	forNurses.Path, forNurses.For = "/", todo.Assignees{Users: r.Staff.Active(h.Nurses...), May: access.Assist, Not: c.Lead, Still: true}
 	if len(forNurses.For.Users) == 0 {
-		return []AssignedTask{forLead}, nil
+		return []todo.Task{forLead}, nil
 	}
-	return []AssignedTask{forLead, forNurses}, nil
+	return []todo.Task{forLead, forNurses}, nil
 }

@@ -10,9 +10,9 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -26,7 +26,7 @@ type rounds struct {
 	reportedSince   time.Time // of the oldest report of a partner that waits for a nurse; zero if none does
 	hasLeft         bool      // for another balai, which checks the medicines now
 
-	about  TaskItem
+	about  todo.TaskItem
 	lead   domain.UserID
 	groups []domain.ConfidentialityGroup // of the case; a nurse may lack the grant
 	house  access.Workplace              // if it has staff
@@ -37,7 +37,7 @@ type rounds struct {
 	grants []access.Grant  // of both, if the case or a medicine needs one
 
 	confidential []confidentialLine
-	expectsGiver bool // see Staff.expectsGiver
+	expectsGiver bool // see expectsGiver
 }
 
 // hasChart reports whether a case has medicines, or reports of partners that a nurse may have to look at.
@@ -62,7 +62,7 @@ func (r *reader) readRounds(c domain.Case, since time.Time) (*rounds, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &rounds{chart: file.Chart, about: TaskItem{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
+	out := &rounds{chart: file.Chart, about: todo.TaskItem{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
 	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool {
 		return m.Confidentiality == ""
 	})
@@ -78,13 +78,13 @@ func (r *reader) readRounds(c domain.Case, since time.Time) (*rounds, error) {
 	if len(out.carers) > 0 {
 		out.forCarers = file.Without(func(g domain.ConfidentialityGroup) bool { return !slices.Contains(out.groups, g) })
 	}
-	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID)
+	stays, err := care.StaysTable.Rows(r.tx, c.ID)
 	if stay, isHoused := care.CurrentStay(stays, r.cfg.Balai); isHoused && err == nil && out.house.ID == "" {
 		var dormitory care.Dormitory
-		dormitory, err = stored.Row[care.Dormitory](r.tx, table.Houses, domain.NodeOwner, stay.Data.House)
+		dormitory, err = care.HousesTable.Row(r.tx, domain.NodeOwner, stay.Data.House)
 		out.home = access.Workplace{ID: dormitory.ID, Name: dormitory.Name}
 	}
-	out.expectsGiver = r.staff.expectsGiver(out)
+	out.expectsGiver = expectsGiver(r.staff, out)
 	return out, err
 }
 
@@ -101,11 +101,11 @@ func (r *rounds) keepers() (all []domain.UserID) {
 }
 
 // tasksFor returns what waits for a user at now.
-func (r *rounds) tasksFor(user domain.UserID, now time.Time) []AssignedTask {
+func (r *rounds) tasksFor(user domain.UserID, now time.Time) []todo.Task {
 	if r == nil {
 		return nil
 	}
-	w := AssignedTask{TaskItem: r.about, For: Assignees{Users: []domain.UserID{user}, May: access.Assist}}
+	w := todo.Task{TaskItem: r.about, For: todo.Assignees{Users: []domain.UserID{user}, May: access.Assist}}
 	page := "/dampingan/" + string(w.Case)
 	switch {
 	case user == r.lead:
@@ -119,7 +119,7 @@ func (r *rounds) tasksFor(user domain.UserID, now time.Time) []AssignedTask {
 }
 
 // tasksForLead leaves the medicines to the nurses, unless a rare dose or one of a confidential case is late.
-func (r *rounds) tasksForLead(w AssignedTask, now time.Time) (list []AssignedTask) {
+func (r *rounds) tasksForLead(w todo.Task, now time.Time) (list []todo.Task) {
 	page, open := "/kasus/"+string(w.Case), r.chart.Reminder(now)
 	if !r.hasNurse(now) {
 		list = r.ofUnseen(now)
@@ -135,15 +135,15 @@ func (r *rounds) tasksForLead(w AssignedTask, now time.Time) (list []AssignedTas
 }
 
 // ofDoses is one task for all open doses of a person.
-func ofDoses(w AssignedTask, page string, open medchart.Reminder) []AssignedTask {
+func ofDoses(w todo.Task, page string, open medchart.Reminder) []todo.Task {
 	if open.Newest.IsZero() {
 		return nil
 	}
 	w.Kind, w.Path, w.At, w.Since, w.Due = ToGiveDose, page+"#obat", open.Newest, open.Oldest, open.Deadline
-	return []AssignedTask{w}
+	return []todo.Task{w}
 }
 
-func (r *rounds) ofHolds(w AssignedTask, page string, now time.Time) (list []AssignedTask) {
+func (r *rounds) ofHolds(w todo.Task, page string, now time.Time) (list []todo.Task) {
 	if r.hasLeft {
 		return nil
 	}
@@ -152,7 +152,7 @@ func (r *rounds) ofHolds(w AssignedTask, page string, now time.Time) (list []Ass
 	isBrought := slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.IsBrought(now) })
 	if isBrought {
 		check := w
-		check.Kind, check.Due = ToCheckMedicines, w.Since.Add(within)
+		check.Kind, check.Due = ToCheckMedicines, w.Since.Add(todo.Within)
 		if r.chart.SheetState(now) == medchart.SheetAwaited {
 			check.Form = w.Path + "/kembali"
 		}
@@ -161,7 +161,7 @@ func (r *rounds) ofHolds(w AssignedTask, page string, now time.Time) (list []Ass
 	isHeld := r.unlistedAllergy || slices.ContainsFunc(lines, func(l *medchart.Line) bool { return len(l.Holds(now)) > 0 })
 	switch {
 	case !r.reportedSince.IsZero():
-		w.Kind, w.Since, w.Due = MedicinesHeld, r.reportedSince, r.reportedSince.Add(within)
+		w.Kind, w.Since, w.Due = MedicinesHeld, r.reportedSince, r.reportedSince.Add(todo.Within)
 		if slices.ContainsFunc(lines, func(l *medchart.Line) bool { return l.HasUnconfirmedAllergy(now) }) {
 			w.Urgency = domain.Within24h // the next dose is still offered
 		}
@@ -174,11 +174,11 @@ func (r *rounds) ofHolds(w AssignedTask, page string, now time.Time) (list []Ass
 }
 
 // ofTimes is one task for all medicines of a person whose times nobody has checked since the time zone was corrected.
-func (r *rounds) ofTimes(w AssignedTask, page string, now time.Time) []AssignedTask {
+func (r *rounds) ofTimes(w todo.Task, page string, now time.Time) []todo.Task {
 	for _, line := range r.chart.Lines() {
 		if since := line.AwaitsTimeCheck(now); !since.IsZero() && !r.hasLeft {
-			w.Kind, w.Path, w.Since, w.Due = ToCheckDoseTimes, page+"/obat", since, since.Add(within)
-			return []AssignedTask{w}
+			w.Kind, w.Path, w.Since, w.Due = ToCheckDoseTimes, page+"/obat", since, since.Add(todo.Within)
+			return []todo.Task{w}
 		}
 	}
 	return nil

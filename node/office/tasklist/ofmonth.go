@@ -1,14 +1,13 @@
 package tasklist
 
 import (
-	"context"
 	"slices"
 	"time"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/office/report"
+	"serasi/node/domain/todo"
 )
 
 // MonthToSign is the kind of a TaskItem for a month that has ended and whose report is not signed.
@@ -24,12 +23,9 @@ const (
 	monthLayout = "2006-01"
 )
 
-// signedReports is the one table in which a row that is missing waits.
-var signedReports = table.Reports
-
 // signedMonths reads which months are signed, in order. It decodes none of the reports.
 func signedMonths(tx domain.Tx) ([]string, error) {
-	return stored.IDs(tx, signedReports, domain.NodeOwner)
+	return stored.IDs(tx, table.Reports, domain.NodeOwner)
 }
 
 // noteOpening keeps since when the balai has had cases.
@@ -43,7 +39,7 @@ func (x *Index) noteOpening(at time.Time) {
 
 // ofMonths returns the reports that wait for the head: last month's, and any that was left out since
 // the first one was signed. So the years that came with an import are not asked for. The caller holds mu.
-func (x *Index) ofMonths(now time.Time) (list []AssignedTask) {
+func (x *Index) ofMonths(now time.Time) (list []todo.Task) {
 	now = now.In(x.cfg.Zone)
 	for back := range monthsAskedFor {
 		end := time.Date(now.Year(), now.Month()-time.Month(back), 1, 0, 0, 0, 0, x.cfg.Zone)
@@ -54,28 +50,26 @@ func (x *Index) ofMonths(now time.Time) (list []AssignedTask) {
 			continue
 		}
 		due := end.AddDate(0, 0, monthDueDays).Add(-time.Minute)
-		list = append(list, AssignedTask{
-			TaskItem: TaskItem{Kind: MonthToSign, Words: month, Path: "/laporan/" + month, Since: end, Due: due},
-			For:      Assignees{Roles: []domain.Role{domain.Head}, May: domain.ReadReport},
+		list = append(list, todo.Task{
+			TaskItem: todo.TaskItem{Kind: MonthToSign, Words: month, Path: "/laporan/" + month, Since: end, Due: due},
+			For:      todo.Assignees{Roles: []domain.Role{domain.Head}, May: domain.ReadReport},
 		})
 	}
 	return list
 }
 
-// Reports say which periods lie before the balai began with SERASI. A report.Service is one.
-type Reports interface {
-	IsBefore(ctx context.Context, tx domain.Tx, period report.Period) (bool, error)
+// UseReports keeps the months off the head's list that lie before the balai began with SERASI.
+// Call it before anybody asks the index.
+func (x *Index) UseReports(isBefore func(tx domain.Tx, month string) (bool, error)) {
+	x.isBefore = isBefore
 }
-
-// UseReports keeps the months that cannot be signed off the head's list. Call it before anybody asks the index.
-func (x *Index) UseReports(r Reports) { x.reports = r }
 
 // isUnsignable reports whether f asks for a signature that the report would refuse. If the report cannot be
 // counted, the task stays: its page then says what is wrong.
 func (x *Index) isUnsignable(tx domain.Tx, f candidate) bool {
-	if f.Kind != MonthToSign || x.reports == nil {
+	if f.Kind != MonthToSign || x.isBefore == nil {
 		return false
 	}
-	isBefore, err := x.reports.IsBefore(context.Background(), tx, report.Period(f.Words))
+	isBefore, err := x.isBefore(tx, f.Words)
 	return err == nil && isBefore
 }

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 )
 
 // TasksPassed tells a lead that the tasks of a colleague who can no longer open the case are now the lead's.
@@ -21,31 +22,17 @@ func hasDelegated(dues []care.Due, lead domain.UserID) bool {
 }
 
 // ofPassedTasks is empty for a case without a lead, which asks the supervisors and the head for one.
-func (r *reader) ofPassedTasks(c domain.Case, dues []care.Due) (list []AssignedTask) {
-	lead := r.staff.active(c.Lead)
+func (r *reader) ofPassedTasks(c domain.Case, dues []care.Due) (list []todo.Task) {
+	lead := r.staff.Active(c.Lead)
 	var from []domain.UserID
 	for _, d := range dues {
 		if len(lead) == 0 || d.PassedFrom == "" || slices.Contains(from, d.PassedFrom) {
 			continue
 		}
 		from = append(from, d.PassedFrom)
-		e := TaskItem{Kind: TasksPassed, Case: c.ID, Number: c.Number, Words: r.staff[d.PassedFrom].Name}
+		e := todo.TaskItem{Kind: TasksPassed, Case: c.ID, Number: c.Number, Words: r.staff[d.PassedFrom].Name}
 		e.Path = "/kasus/" + string(c.ID) + "/tugas"
-		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Users: lead, May: domain.ReadCase}})
+		list = append(list, todo.Task{TaskItem: e, For: todo.Assignees{Users: lead, May: domain.ReadCase}})
 	}
 	return list
-}
-
-// markDelegated marks the cases with a colleague's task, if they were last read in an earlier period. The caller holds mu.
-func (x *Index) markDelegated() {
-	period := x.cfg.Clock().Truncate(recheckAccessEvery)
-	if period.Equal(x.accessChecked) {
-		return
-	}
-	x.accessChecked = period
-	for k := range x.things.all {
-		if k.shared.Value().delegates {
-			x.mark(rowOf(k.id))
-		}
-	}
 }

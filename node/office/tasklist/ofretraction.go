@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -19,40 +20,40 @@ const (
 
 // ofRetraction asks the supervisor, and after a week the head too. Where no other supervisor
 // is sure to see it, it asks the head at once.
-func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]AssignedTask, error) {
+func ofRetraction(r *todo.Reader, row caseload.RetractionRow) ([]todo.Task, error) {
 	waits, not := row.Waits()
 	if !waits {
 		return nil, nil
 	}
-	c, err := r.about(t, row.Case)
+	c, err := r.About(row.Case)
 	if c == nil {
 		return nil, err
 	}
-	e := TaskItem{
+	e := todo.TaskItem{
 		Kind: RetractionToReview, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/salah-input?tinjau=" + row.ID,
 		Since: row.At, Due: row.Until,
 	}
-	oneUnit, err := access.HasOneUnit(r.tx)
+	oneUnit, err := access.HasOneUnit(r.Tx)
 	if err != nil {
 		return nil, err
 	}
-	supervisors := Staff{}
+	supervisors := todo.Staff{}
 	if row.Lost {
 		e.Kind, e.Due = RecordLost, time.Time{}
 	}
 	if row.UndoAsked != "" {
 		e.Kind = RetractionToUndo
 	} else if (c.Unit != "" || oneUnit) && !c.NeedsGrant() {
-		for id, account := range r.staff {
+		for id, account := range r.Staff {
 			if id != not && account.Unit == c.Unit {
 				supervisors[id] = account
 			}
 		}
 	}
 	if e.Kind == RecordLost {
-		return []AssignedTask{{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.Assign, Not: not}}}, nil
+		return []todo.Task{{TaskItem: e, For: todo.Assignees{Roles: todo.Chiefs, May: domain.Assign, Not: not}}}, nil
 	}
-	list := supervisors.escalate(e, domain.Assign, domain.Supervisor, chiefs, row.At.Add(week))
+	list := supervisors.Escalate(e, domain.Assign, domain.Supervisor, todo.Chiefs, row.At.Add(todo.Week))
 	for i := range list {
 		list[i].For.Not = not
 	}
@@ -60,22 +61,22 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]AssignedT
 }
 
 // ofKeptChange asks for the second person who takes a change back.
-func (r *reader) ofKeptChange(t *entry, change caseload.KeptChange) ([]AssignedTask, error) {
+func ofKeptChange(r *todo.Reader, change caseload.KeptChange) ([]todo.Task, error) {
 	asked := change.Asked
 	if asked == nil {
 		return nil, nil
 	}
-	c, err := r.about(t, change.Case)
+	c, err := r.About(change.Case)
 	if c == nil {
 		return nil, err
 	}
-	e := TaskItem{
+	e := todo.TaskItem{
 		Kind: RetractionToConfirm, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/salah-input?entri=" + asked.Entry,
-		Since: asked.At, Due: asked.At.Add(within),
+		Since: asked.At, Due: asked.At.Add(todo.Within),
 	}
-	who := Assignees{Roles: chiefs, May: domain.Assign, Not: asked.By}
+	who := todo.Assignees{Roles: todo.Chiefs, May: domain.Assign, Not: asked.By}
 	if asked.Supervises && change.By != "" { // a small balai may have no other chief
-		who.Users, who.May = r.staff.active(change.By), domain.ReadCase
+		who.Users, who.May = r.Staff.Active(change.By), domain.ReadCase
 	}
-	return []AssignedTask{{TaskItem: e, For: who}}, err
+	return []todo.Task{{TaskItem: e, For: who}}, err
 }

@@ -5,6 +5,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 )
 
 // The kinds of task between the lead of a case and the supervisor.
@@ -21,17 +22,18 @@ func (r *reader) addReview(t *entry, c domain.Case) error {
 		return err
 	}
 	if review.IsSentBack(caseload.ReviewPlan) {
-		t.tasks = slices.DeleteFunc(t.tasks, func(w AssignedTask) bool { return w.Kind == ToApprove })
+		t.tasks = slices.DeleteFunc(t.tasks, func(w todo.Task) bool { return w.Kind == ToApprove })
 	}
 	at := "/kasus/" + string(c.ID) + "/"
 	for _, s := range review.SentBack {
-		e := TaskItem{Kind: WorkSentBack, Case: c.ID, Number: c.Number, Path: at + s.Page(), Since: s.At}
-		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: r.staff.firstActiveOrChiefs(domain.WriteCase, c.Lead)})
+		e := todo.TaskItem{Kind: WorkSentBack, Case: c.ID, Number: c.Number, Path: at + s.Page(), Since: s.At}
+		t.tasks = append(t.tasks, todo.Task{TaskItem: e, For: r.staff.FirstActiveOrChiefs(domain.WriteCase, c.Lead)})
 	}
 	if review.ClosureWaits() {
 		since := review.Closure.At
-		e := TaskItem{Kind: ToApproveClosure, Case: c.ID, Number: c.Number, Path: at + "terminasi", Since: since, Due: since.Add(within)}
-		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.Assign}})
+		e := todo.TaskItem{Kind: ToApproveClosure, Case: c.ID, Number: c.Number, Path: at + "terminasi", Since: since}
+		e.Due = since.Add(todo.Within)
+		t.tasks = append(t.tasks, todo.Task{TaskItem: e, For: todo.Assignees{Roles: todo.Chiefs, May: domain.Assign}})
 	}
 	return nil
 }
@@ -43,7 +45,7 @@ func (r *reader) watchClosed(t *entry, c domain.Case) error {
 	}
 	file, err := caseload.DangersOf(r.tx, c, r.cfg.Balai)
 	if err == nil && file.NeedsFollowUp() {
-		t.watch = &watch{file: file.Lean(), who: Assignees{Roles: chiefs}}
+		t.watch = &watch{file: file.Lean(), who: todo.Assignees{Roles: todo.Chiefs}}
 	}
 	return err
 }

@@ -9,6 +9,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 )
 
 // The kinds of task that a person's rights over their data give to those who work on the case.
@@ -19,24 +20,24 @@ const (
 )
 
 // ofRequest returns who answers a data subject request, and who must work on the case first.
-func (r *reader) ofRequest(t *entry, q privacy.SubjectRequest) ([]AssignedTask, error) {
+func ofRequest(r *todo.Reader, q privacy.SubjectRequest) ([]todo.Task, error) {
 	if !q.Done.IsZero() {
 		return nil, nil
 	}
-	e := TaskItem{Kind: ToAnswerAsked, Number: q.Number, Path: "/privasi/permintaan/" + t.at.owner + "/" + q.ID, Due: q.Due, Since: q.At}
-	list := r.staff.privacyTasks(e)
+	e := todo.TaskItem{Kind: ToAnswerAsked, Number: q.Number, Path: "/privasi/permintaan/" + r.Owner + "/" + q.ID, Due: q.Due, Since: q.At}
+	list := privacyTasks(r.Staff, e)
 	if q.Kind != privacy.AskErase && q.Kind != privacy.AskMend {
 		return list, nil
 	}
-	c, err := domain.CaseOf(r.tx, q.Case)
+	c, err := domain.CaseOf(r.Tx, q.Case)
 	if errors.Is(err, domain.NotFound) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
-	step, c, err := privacy.NextStep(r.tx, c, q)
-	t.on = subjectOf(c)
-	work := TaskItem{Case: c.ID, Number: c.Number, Due: q.Due, Since: q.At}
+	step, c, err := privacy.NextStep(r.Tx, c, q)
+	r.Case, r.Groups = c, c.Groups()
+	work := todo.TaskItem{Case: c.ID, Number: c.Number, Due: q.Due, Since: q.At}
 	switch {
 	case step == privacy.StepConfirm: // the erasure has its own task
 		return overdue(e), err
@@ -49,7 +50,7 @@ func (r *reader) ofRequest(t *entry, q privacy.SubjectRequest) ([]AssignedTask, 
 	default:
 		return list, err
 	}
-	return append(list, AssignedTask{TaskItem: work, For: r.staff.firstActiveOrChiefs(domain.WriteCase, c.Lead)}), err
+	return append(list, todo.Task{TaskItem: work, For: r.Staff.FirstActiveOrChiefs(domain.WriteCase, c.Lead)}), err
 }
 
 // addWithdrawal asks the lead and the data protection officer about a withdrawn consent to be served.
@@ -59,16 +60,16 @@ func (r *reader) addWithdrawal(t *entry, c domain.Case) error {
 	if w == nil {
 		return err
 	}
-	e := TaskItem{Kind: ToDecideBasis, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/dasar", Due: w.Due, Since: w.At}
+	e := todo.TaskItem{Kind: ToDecideBasis, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/dasar", Due: w.Due, Since: w.At}
 	if !c.NeedsGrant() { // the two may lack the grant
-		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: Assignees{Roles: []domain.Role{domain.DPO}, May: domain.KeepPrivacy}})
+		t.tasks = append(t.tasks, todo.Task{TaskItem: e, For: todo.Assignees{Roles: []domain.Role{domain.DPO}, May: domain.KeepPrivacy}})
 		t.tasks = append(t.tasks, overdue(e)...)
 	}
 	e.Case = c.ID
-	lastDay := w.Due.Add(-within)
+	lastDay := w.Due.Add(-todo.Within)
 	t.tasks = append(t.tasks,
-		AssignedTask{TaskItem: e, For: r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead), Until: lastDay},
-		AssignedTask{TaskItem: e, For: Assignees{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.ReadCase}, From: lastDay},
+		todo.Task{TaskItem: e, For: r.staff.FirstActiveOrChiefs(domain.ReadCase, c.Lead), Until: lastDay},
+		todo.Task{TaskItem: e, For: todo.Assignees{Users: r.staff.Active(c.Lead), Roles: todo.Chiefs, May: domain.ReadCase}, From: lastDay},
 	)
 	return nil
 }
@@ -81,7 +82,7 @@ func (x *Index) AwaitingBasis(ctx context.Context) (ids []domain.CaseID, err err
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.whom.of(addressee{role: domain.Head}) { // each comes to the head on its last day
-		if slices.ContainsFunc(k.allTasks(), func(w AssignedTask) bool { return w.Kind == ToDecideBasis }) {
+		if slices.ContainsFunc(k.allTasks(), func(w todo.Task) bool { return w.Kind == ToDecideBasis }) {
 			ids = append(ids, k.id)
 		}
 	}
@@ -90,7 +91,7 @@ func (x *Index) AwaitingBasis(ctx context.Context) (ids []domain.CaseID, err err
 }
 
 // isOversight reports whether t is the overseers' side of a task that a case lists already, or that is not its business.
-func (t AssignedTask) isOversight() bool {
+func isOversight(t todo.Task) bool {
 	kind := strings.TrimPrefix(t.Kind, Overdue)
 	return kind == ToAnswerAsked || kind == SentAfterWithdrawal || kind == ToDecideBasis && t.For.May != domain.ReadCase
 }

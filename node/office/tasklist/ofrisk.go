@@ -7,6 +7,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 )
 
 // MissedContact tells the supervisor and the head that a colleague is late for a person at risk.
@@ -15,7 +16,7 @@ const MissedContact = "missed contact"
 // contactKinds may be a visit or a call. A task in a worker's own words does not say whether it is one, so all of those count.
 var contactKinds = []string{IsDue, dueKind(care.DueAftercare), MissedContact}
 
-func (t *TaskItem) isContact() bool { return slices.Contains(contactKinds, t.Kind) }
+func isContact(t *todo.TaskItem) bool { return slices.Contains(contactKinds, t.Kind) }
 
 // ofMissedContacts returns the overdue contacts of by's colleagues in a marked case. withMarks drops them
 // unless by sees the mark. The caller holds x.mu.
@@ -25,13 +26,13 @@ func (x *Index) ofMissedContacts(k *kept, by domain.Actor, now time.Time) (list 
 	}
 	for _, d := range k.duesWhere(func(d care.Due) bool { return d.For != by.User }) {
 		w := x.task(d)
-		if !w.isContact() || !w.Due.Before(now) {
+		if !isContact(&w.TaskItem) || !w.Due.Before(now) {
 			continue
 		}
 		w.Kind = MissedContact
 		w.Path = FormOfDue(d)
-		w.Users = x.staff.active(d.For)
-		list = append(list, candidate{AssignedTask: w, on: k.on()})
+		w.Users = x.staff.Active(d.For)
+		list = append(list, candidate{Task: w, on: k.on()})
 	}
 	return list
 }
@@ -70,6 +71,6 @@ func (x *Index) markRisks(tx domain.Tx, by domain.Actor, list []candidate) {
 	for i := range list {
 		f := &list[i]
 		f.AtRisk = atRisk[f.on.id] || len(f.Dangers) > 0
-		f.Missed = f.AtRisk && f.isContact() && f.Due.Before(now)
+		f.Missed = f.AtRisk && isContact(&f.TaskItem) && f.Due.Before(now)
 	}
 }

@@ -5,9 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -28,41 +27,38 @@ const (
 type caseTeam struct {
 	c       domain.Case
 	members []access.TeamMember
-	staff   Staff
+	staff   todo.Staff
 }
 
 // helping returns the members of a profession whose accounts are in use.
 func (t caseTeam) helping(as domain.Role) []access.TeamMember {
-	return slices.DeleteFunc(slices.Clone(t.members), func(m access.TeamMember) bool {
-		a := t.staff[m.User]
-		return m.As != string(as) || a.Disabled || !slices.Contains(a.Roles, as)
-	})
+	return slices.DeleteFunc(slices.Clone(t.members), func(m access.TeamMember) bool { return !m.HelpsAs(as, t.staff) })
 }
 
 // ofSectionRequest returns what waits because of the newest request for a section of a sheet that can be written on.
-func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []AssignedTask {
-	about := TaskItem{Case: t.c.ID, Number: t.c.Number, Since: r.At}
-	back := AssignedTask{TaskItem: about, For: t.staff.firstActiveOrChiefs(domain.WriteCase, t.c.Lead)}
+func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []todo.Task {
+	about := todo.TaskItem{Case: t.c.ID, Number: t.c.Number, Since: r.At}
+	back := todo.Task{TaskItem: about, For: t.staff.FirstActiveOrChiefs(domain.WriteCase, t.c.Lead)}
 	back.Path, back.Words = "/kasus/"+string(t.c.ID)+"/formulir/"+string(r.Sheet), t.staff[r.To].Name
 	switch r.Outcome {
 	case forms.RequestWithdrawn:
 		return nil
 	case forms.RequestSigned, forms.RequestDeclined:
-		back.Kind, back.Since, back.Until = "section "+r.Outcome, r.Ended, r.Ended.Add(week)
-		return []AssignedTask{back}
+		back.Kind, back.Since, back.Until = "section "+r.Outcome, r.Ended, r.Ended.Add(todo.Week)
+		return []todo.Task{back}
 	}
 	back.Kind = SectionStuck
 	her, helps := domain.First(t.helping(r.As), func(m access.TeamMember) bool { return m.User == r.To })
 	if !helps {
-		return []AssignedTask{back}
+		return []todo.Task{back}
 	}
-	ask := AssignedTask{TaskItem: about, For: Assignees{Users: []domain.UserID{r.To}, May: access.Assist}, Until: her.Until}
+	ask := todo.Task{TaskItem: about, For: todo.Assignees{Users: []domain.UserID{r.To}, May: access.Assist}, Until: her.Until}
 	ask.Kind, ask.Words, ask.Path = ToFillSection, t.staff[r.By].NameAt(r.At), "/dampingan/"+string(t.c.ID)+"/bagian/"+string(r.ID)
 	ask.Due = r.Due.Plus(1).In(zone).Add(-time.Minute)
 	if back.From = ask.Due; !her.Until.IsZero() && her.Until.Before(back.From) {
 		back.From = her.Until
 	}
-	return []AssignedTask{ask, back}
+	return []todo.Task{ask, back}
 }
 
 // addTeamWork adds what waits for the colleagues of an open case. since is when it came to this balai.
@@ -71,7 +67,7 @@ func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
 	if err != nil {
 		return err
 	}
-	requests, err := stored.Rows[forms.Request](r.tx, table.SectionRequests, c.ID)
+	requests, err := forms.SectionRequestsTable.Rows(r.tx, c.ID)
 	if err != nil {
 		return err
 	}
@@ -79,7 +75,7 @@ func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
 		return nil
 	}
 	team := caseTeam{c: c, staff: r.staff}
-	if team.members, err = stored.Rows[access.TeamMember](r.tx, table.Teams, c.ID); err != nil {
+	if team.members, err = access.TeamsTable.Rows(r.tx, c.ID); err != nil {
 		return err
 	}
 	t.followsStaff = true
@@ -93,7 +89,7 @@ func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
 			return o.Sheet == q.Sheet && o.Section == q.Section && !q.IsOpen() && (o.IsOpen() || o.At.After(q.At))
 		}
 		var sheet forms.FormInstance
-		if _, err := r.tx.Get(table.FormSheets, string(c.ID), string(q.Sheet), &sheet); err != nil {
+		if _, err := forms.FormSheetsTable.Get(r.tx, c.ID, q.Sheet, &sheet); err != nil {
 			return err
 		}
 		if sheet.TakesRequests(c) && !slices.ContainsFunc(requests, newer) {

@@ -18,14 +18,14 @@ func TestATripWaitsForItsTeamAndThenForTheHead(t *testing.T) {
 		worker, head string
 	}{
 		"far ahead":  {outreach.Trip{TripPlan: in(9)}, "", ""},
-		"today":      {outreach.Trip{TripPlan: in(0)}, tasklist.TripAhead, ""},
-		"over":       {outreach.Trip{TripPlan: in(-1)}, tasklist.TripReport, ""},
-		"long over":  {outreach.Trip{TripPlan: in(-9)}, tasklist.TripReport, tasklist.TripReport},
+		"today":      {outreach.Trip{TripPlan: in(0)}, outreach.TripAhead, ""},
+		"over":       {outreach.Trip{TripPlan: in(-1)}, outreach.TripToReport, ""},
+		"long over":  {outreach.Trip{TripPlan: in(-9)}, outreach.TripToReport, outreach.TripToReport},
 		"closed":     {outreach.Trip{TripPlan: in(-9), Closed: "2026-03-01"}, "", ""},
-		"invited":    {outreach.Trip{Host: "MGL"}, "", tasklist.TripTeam},
-		"one waits":  {outreach.Trip{TripPlan: in(0), Waiting: 1, Since: now}, tasklist.TripPeople, ""},
-		"waits long": {outreach.Trip{TripPlan: in(0), Waiting: 1, Since: now.AddDate(0, 0, -8)}, tasklist.TripPeople, tasklist.TripPeople},
-		"urgent":     {outreach.Trip{TripPlan: in(0), Waiting: 1, Since: now, Urgent: true}, tasklist.TripPeople, tasklist.TripPeople},
+		"invited":    {outreach.Trip{Host: "MGL"}, "", outreach.TripTeam},
+		"one waits":  {outreach.Trip{TripPlan: in(0), Waiting: 1, Since: now}, outreach.TripPeople, ""},
+		"waits long": {outreach.Trip{TripPlan: in(0), Waiting: 1, Since: now.AddDate(0, 0, -8)}, outreach.TripPeople, outreach.TripPeople},
+		"urgent":     {outreach.Trip{TripPlan: in(0), Waiting: 1, Since: now, Urgent: true}, outreach.TripPeople, outreach.TripPeople},
 	} {
 		b := newBalai(t)
 		b.put(table.Trips, "", "trip", row.trip)

@@ -9,6 +9,7 @@ import (
 	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -65,7 +66,7 @@ func (x *Index) ofUnattended(tx domain.Tx, by domain.Actor, list []candidate) (t
 // newestUnattended returns the newest sign that is hidden from by and has waited too long, and since when that is so.
 // The time is zero if there is no such sign.
 func (x *Index) newestUnattended(
-	tx domain.Tx, by domain.Actor, file caseload.DangerFile, staff Staff,
+	tx domain.Tx, by domain.Actor, file caseload.DangerFile, staff todo.Staff,
 ) (newest danger.Sign, since time.Time) {
 	isResponsible := func(user domain.UserID) bool {
 		return user == file.Case.Lead || isChief(domain.Actor{Roles: staff[user].Roles})
@@ -89,14 +90,14 @@ func (x *Index) newestUnattended(
 func overdueFrom(s danger.Sign, c domain.Case) time.Time {
 	known := slices.MaxFunc([]time.Time{s.Since, c.Opened, c.Arrived}, time.Time.Compare)
 	if s.Form == registerimport.ImportedRegister { // the balai knew of it before, and many come at once
-		return known.Add(within)
+		return known.Add(todo.Within)
 	}
 	return known.Add(followUpWithin)
 }
 
 // whomToPhone names the lead. If the lead has left or may not see the sign, it names the supervisors and heads who
 // do. If there are none, it names the heads, who can give the grant.
-func (x *Index) whomToPhone(tx domain.Tx, by domain.Actor, file caseload.DangerFile, s danger.Sign, staff Staff) ([]string, error) {
+func (x *Index) whomToPhone(tx domain.Tx, by domain.Actor, file caseload.DangerFile, s danger.Sign, staff todo.Staff) ([]string, error) {
 	var seeing, heads []string
 	for id, a := range staff {
 		who := domain.Actor{User: id, Roles: a.Roles, Unit: a.Unit, OneUnit: by.OneUnit}
@@ -126,11 +127,11 @@ func (x *Index) whomToPhone(tx domain.Tx, by domain.Actor, file caseload.DangerF
 }
 
 func unattendedTask(by domain.Actor, s danger.Sign, since time.Time, names []string) candidate {
-	task := TaskItem{Kind: DangerUnattended, Words: strings.Join(names, ", "), Path: "/piket", Since: since, Urgency: domain.Within24h}
+	task := todo.TaskItem{Kind: DangerUnattended, Words: strings.Join(names, ", "), Path: "/piket", Since: since, Urgency: domain.Within24h}
 	if slices.Contains(by.Roles, domain.Head) {
 		task.Path = "/izin"
 	}
-	f := candidate{AssignedTask: AssignedTask{TaskItem: task, For: Assignees{May: domain.ReadStatus}}}
+	f := candidate{Task: todo.Task{TaskItem: task, For: todo.Assignees{May: domain.ReadStatus}}}
 	f.at = hashKey(DangerUnattended, s.ID)[:16] // for UrgentMarks: each sign sends one alert
 	return f
 }

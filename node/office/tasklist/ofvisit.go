@@ -3,19 +3,20 @@ package tasklist
 import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 )
 
 // VisitUnfiled is a visit from a telephone that its holder has put into no case for a week.
 const VisitUnfiled = "visit unfiled"
 
 // ofUnfiledVisit climbs to the head: the holder may be ill, or may have left.
-func (r *reader) ofUnfiledVisit(d caseload.Draft) []AssignedTask {
+func ofUnfiledVisit(r *todo.Reader, d caseload.Draft) []todo.Task {
 	if !d.IsVisit() {
 		return nil
 	}
-	return []AssignedTask{{
-		TaskItem: TaskItem{Kind: VisitUnfiled, Words: r.staff[d.By].Name, Path: "/lapangan", Since: d.At},
-		For:      Assignees{Roles: []domain.Role{domain.Head}},
+	return []todo.Task{{
+		TaskItem: todo.TaskItem{Kind: VisitUnfiled, Words: r.Staff[d.By].Name, Path: "/lapangan", Since: d.At},
+		For:      todo.Assignees{Roles: []domain.Role{domain.Head}},
 		From:     d.At.AddDate(0, 0, caseload.UnfiledDays),
 	}}
 }

@@ -2,7 +2,6 @@ package tasklist
 
 import (
 	"errors"
-	"maps"
 	"slices"
 	"time"
 
@@ -11,156 +10,74 @@ import (
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/referral"
-	"serasi/node/platform/access"
+	"serasi/node/domain/todo"
 )
 
 // reader reads the rows of one view.
 type reader struct {
 	*Index
 	tx    domain.Tx
-	staff Staff
+	staff todo.Staff
 	dues  func(domain.Case) ([]care.Due, error)
 }
 
-func (x *Index) reader(tx domain.Tx, staff Staff) (*reader, error) {
-	calendar, err := caseload.CalendarOf(tx)
-	return x.readerWith(tx, staff, calendar), err
+func (x *Index) reader(tx domain.Tx, in inputs) *reader {
+	return &reader{x, tx, in.staff, x.cfg.Dues(tx, in.calendar)}
 }
 
-func (x *Index) readerWith(tx domain.Tx, staff Staff, calendar care.Calendar) *reader {
-	return &reader{x, tx, staff, x.cfg.Dues(tx, calendar)}
-}
+// A foundFunc gets the entry of a row, which is nil if nothing waits, or the error of reading it.
+type foundFunc func(at row, t *entry, err error)
 
-// readSome reads rows again that were written, and those that rest on them.
-func (x *Index) readSome(rows map[row]struct{}) error {
-	x.withAssignedCases(rows)
-	staff := maps.Clone(x.staff)
-	moved, err := x.readMoved(rows, staff)
-	if err != nil {
-		return err
-	}
-	fresh := map[row]*kept{}
-	signed, monthSigned := x.signed, x.monthSigned.Swap(false)
-	err = x.cfg.Store.View(func(tx domain.Tx) error {
-		read, err := x.reader(tx, staff)
-		if err == nil && monthSigned {
-			signed, err = signedMonths(tx)
+// follow derives the entries that belong to a key, and tells the follower what that has read. See keyOfRow.
+func (r *reader) follow(tx *rowcache.Tracker, key rowcache.Key, found foundFunc) {
+	r.follower.Note(tx, key, tx.Run(key, func() {
+		if key.Owner == domain.NodeOwner {
+			r.readRowOfNode(row{key.Table, key.Owner, key.ID}, found)
+			return
 		}
+		r.readCase(domain.CaseID(key.Owner), found)
+		r.readRowsOf(key.Owner, found)
+	}))
+}
+
+func (r *reader) readRowOfNode(at row, found foundFunc) {
+	of := r.ofRow
+	if at.table == "" {
+		of = r.ofExpiries
+	}
+	t, err := of(at)
+	found(at, t, err)
+}
+
+func (r *reader) readCase(id domain.CaseID, found foundFunc) {
+	var t *entry
+	c, err := domain.CaseOf(r.tx, id)
+	if err == nil {
+		t, err = r.ofCase(c)
+	} else if errors.Is(err, domain.NotFound) {
+		err = nil
+	}
+	found(rowOf(id), t, err)
+}
+
+// readRowsOf asks the sources about the rows of an owner other than the node.
+func (r *reader) readRowsOf(owner string, found foundFunc) {
+	for _, name := range r.underCases {
+		ids, err := stored.IDs(r.tx, name, owner)
 		if err != nil {
-			return err
+			found(row{table: name, owner: owner}, nil, err)
 		}
-		for todo := slices.AppendSeq(moved, maps.Keys(rows)); len(todo) > 0; todo = todo[1:] {
-			r := todo[0]
-			if _, done := fresh[r]; done {
-				continue
-			}
-			t, on, err := read.reread(r)
-			if err != nil {
-				return err
-			}
-			fresh[r] = x.likes.keep(r, t)
-			if r.table == table.Cases {
-				kin, err := read.kinOf(domain.CaseID(r.id))
-				if err != nil {
-					return err
-				}
-				todo = slices.AppendSeq(append(todo, kin...), maps.Keys(x.about[domain.CaseID(r.id)]))
-			} else if on != "" {
-				todo = append(todo, rowOf(on))
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	for r, k := range fresh {
-		x.put(r, k)
-	}
-	x.staff, x.signed = staff, signed
-	return nil
-}
-
-// readMoved takes in what changed about those who work here, and returns the rows that
-// may wait for somebody else because of it.
-func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err error) {
-	if !slices.ContainsFunc(slices.Collect(maps.Keys(rows)), func(r row) bool { return r.table == table.Users }) {
-		return nil, nil
-	}
-	was := maps.Clone(staff)
-	clear(staff)
-	if err := x.cfg.Store.View(func(tx domain.Tx) error { return readStaff(tx, staff) }); err != nil {
-		return nil, err
-	}
-	same := func(a, b account) bool {
-		return a.Disabled == b.Disabled && a.SignsIn == b.SignsIn && a.Unit == b.Unit && slices.Equal(a.Roles, b.Roles)
-	}
-	if maps.EqualFunc(was, staff, same) {
-		return nil, nil
-	}
-	for k := range x.things.all {
-		c := k.shared.Value()
-		if !c.isCase || c.delegates || c.followsStaff || c.lead != "" && !same(was[c.lead], staff[c.lead]) {
-			moved = append(moved, k.more().at)
+		for _, id := range ids {
+			at := row{name, owner, id}
+			t, err := r.ofRow(at)
+			found(at, t, err)
 		}
 	}
-	return moved, nil
-}
-
-func readStaff(tx domain.Tx, into Staff) error {
-	users, err := access.StaffOf(tx)
-	for _, u := range users {
-		into[u.ID] = account{
-			Name:     u.Name,
-			Roles:    u.Roles,
-			Unit:     u.Unit,
-			Disabled: u.Disabled,
-			SignsIn:  u.SignsIn,
-			Left:     u.Left,
-
-			FormerNames: u.FormerNames,
-		}
-	}
-	return err
-}
-
-// reread reads a row that may be gone, and says which case depends on it.
-func (r *reader) reread(at row) (t *entry, on domain.CaseID, err error) {
-	if at.owner == expiryOwner {
-		t, err = r.ofExpiries(at)
-		return t, "", err
-	}
-	if at.table == table.Cases {
-		c, err := domain.CaseOf(r.tx, domain.CaseID(at.id))
-		if errors.Is(err, domain.NotFound) {
-			return nil, "", nil
-		}
-		if err == nil {
-			t, err = r.ofCase(c)
-		}
-		return t, "", err
-	}
-	err = r.tx.Each(at.table, at.owner, at.id, func(id string, decode func(any) error) (bool, error) {
-		if id != at.id {
-			return false, nil
-		}
-		if at.table == table.Handoffs { // an offer that ended is a matter of its case
-			var h referral.Handoff
-			if err := decode(&h); err != nil {
-				return false, err
-			}
-			on = h.Case
-		}
-		t, err = r.ofRow(at, decode)
-		return false, err
-	})
-	return t, on, err
 }
 
 // ofCase reads all that waits in a case.
@@ -211,7 +128,10 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 	if t.dues, err = r.dues(c); err != nil {
 		return nil, err
 	}
-	t.delegates = hasDelegated(t.dues, c.Lead)
+	if hasDelegated(t.dues, c.Lead) {
+		t.followsStaff = true
+		rowcache.Expires(r.tx, r.cfg.Clock().Truncate(recheckAccessEvery).Add(recheckAccessEvery))
+	}
 	if c.State == domain.HandedOver || c.State == domain.Closed {
 		if err := r.watchClosed(t, c); err != nil {
 			return nil, err
@@ -231,13 +151,13 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 	if d, doubted := domain.First(t.dues, isDoubt); doubted {
 		f.Doubted = d.Due.In(r.cfg.Zone)
 	}
-	if f.Plans, err = stored.Rows[care.Record[care.Plan]](r.tx, table.Plans, c.ID); err != nil {
+	if f.Plans, err = care.PlansTable.Rows(r.tx, c.ID); err != nil {
 		return nil, err
 	}
 	if err := r.addHandoffs(&f); err != nil {
 		return nil, err
 	}
-	if f.Stays, err = stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID); err != nil {
+	if f.Stays, err = care.StaysTable.Rows(r.tx, c.ID); err != nil {
 		return nil, err
 	}
 	if _, f.OldBed, err = caseload.MergerArrival(r.tx, c, r.cfg.Balai); err != nil {
@@ -287,12 +207,12 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 
 func (r *reader) addHandoffs(f *caseFile) error {
 	c := f.Case
-	links, err := stored.Rows[caseload.HandoffLink](r.tx, table.CaseHandoffs, c.ID)
+	links, err := caseload.CaseHandoffsTable.Rows(r.tx, c.ID)
 	if err != nil {
 		return err
 	}
 	for _, l := range links {
-		h, found, err := r.handoff(l.Handoff)
+		h, found, err := readHandoff(r.tx, l.Handoff)
 		if err != nil {
 			return err
 		}
@@ -317,11 +237,11 @@ func (r *reader) addHandoffs(f *caseFile) error {
 // underway is when somebody last prepared to refer the person of a case elsewhere, or
 // wrote to a partner about them.
 func (r *reader) underway(id domain.CaseID) (at time.Time, err error) {
-	prepared, err := stored.Rows[referral.Draft](r.tx, table.Prepared, id)
+	prepared, err := referral.PreparedTable.Rows(r.tx, id)
 	if err != nil {
 		return at, err
 	}
-	outsides, err := stored.Rows[referral.PartnerReferral](r.tx, table.Outsides, id)
+	outsides, err := referral.OutsidesTable.Rows(r.tx, id)
 	for _, p := range prepared {
 		if p.Open() && p.What.Handoff == "" && p.Changed.After(at) {
 			at = p.Changed
@@ -335,59 +255,46 @@ func (r *reader) underway(id domain.CaseID) (at time.Time, err error) {
 	return at, err
 }
 
-// handoff reads a handoff with whom it is about.
-func (r *reader) handoff(id domain.HandoffID) (h referral.Handoff, found bool, err error) {
+// readHandoff reads a handoff with whom it is about.
+func readHandoff(tx domain.Tx, id domain.HandoffID) (h referral.Handoff, found bool, err error) {
 	var rec referral.Stored
-	if found, err = r.tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec); err != nil || !found {
+	if found, err = referral.StoredHandoffsTable.Get(tx, domain.NodeOwner, id, &rec); err != nil || !found {
 		return h, found, err
 	}
 	var p referral.Told
-	_, err = r.tx.Get(table.Correspondence, rec.Held, string(id), &p)
+	_, err = referral.ToldTable.Get(tx, rec.Held, id, &p)
 	rec.Summary, rec.Talk = p.Current(), p.Talk
 	return rec.Shown(), true, err
 }
 
-// about returns the case that something is about, or nil if it is not here.
-func (r *reader) about(t *entry, id domain.CaseID) (*domain.Case, error) {
-	if id == "" {
-		return nil, nil
-	}
-	c, err := domain.CaseOf(r.tx, id)
-	if errors.Is(err, domain.NotFound) {
-		return nil, nil
-	}
-	t.on = subjectOf(c)
-	return &c, err
-}
-
-func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []AssignedTask, err error) {
+func ofHandoffRow(r *todo.Reader, h referral.Handoff) (_ []todo.Task, err error) {
 	needsHead := !h.Unreconciled.IsZero() || h.Trouble != ""
 	if !h.Ended.IsZero() && !needsHead {
-		t.news, err = r.newsOfHandoff(t, h)
+		r.News, err = newsOfHandoff(r, h)
 		return nil, err
 	}
-	if h, _, err = r.handoff(h.ID); err != nil {
+	if h, _, err = readHandoff(r.Tx, h.ID); err != nil {
 		return nil, err
 	}
-	if t.news, err = r.newsOfHandoff(t, h); err != nil {
+	if r.News, err = newsOfHandoff(r, h); err != nil {
 		return nil, err
 	}
-	c, err := r.about(t, h.Case)
+	c, err := r.About(h.Case)
 	if c == nil && h.Summary != nil {
-		t.on.confidentiality = h.Summary.Groups()
+		r.Groups = h.Summary.Groups()
 	}
 	if c != nil && err == nil {
-		h, err = journey.WithCase(r.tx, h, *c)
+		h, err = journey.WithCase(r.Tx, h, *c)
 	}
-	return ofHandoff(h, c, r.staff), err
+	return ofHandoff(h, c, r.Staff), err
 }
 
 // applyHandoffConfidentiality lets the secrecy groups of a handoff narrow who is told, as long as there is
 // no case.
-func (r *reader) applyHandoffConfidentiality(t *entry, id domain.HandoffID) error {
-	c, err := referral.StandIn(r.tx, id)
+func applyHandoffConfidentiality(r *todo.Reader, id domain.HandoffID) error {
+	c, err := referral.StandIn(r.Tx, id)
 	if c != nil {
-		t.on.confidentiality = c.Groups()
+		r.Groups = c.Groups()
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 )
 
 // A Part is a heading of the page of the day.
@@ -40,16 +41,16 @@ const (
 
 // A DayRow has the tasks about one person, or stands for many tasks of one kind.
 type DayRow struct {
-	Part  Part       `json:"part" doc:"first, schedule, now, routine, later or information"`
-	Tasks []TaskItem `json:"tasks" doc:"The most pressing first. A folded row has only its first three"`
-	Group string     `json:"group,omitempty" doc:"Set if the row is folded: ask for the errands of this group"`
-	Count int        `json:"count" doc:"How many tasks it stands for"`
-	Late  int        `json:"late,omitempty" doc:"How many of them are overdue"`
+	Part  Part            `json:"part" doc:"first, schedule, now, routine, later or information"`
+	Tasks []todo.TaskItem `json:"tasks" doc:"The most pressing first. A folded row has only its first three"`
+	Group string          `json:"group,omitempty" doc:"Set if the row is folded: ask for the errands of this group"`
+	Count int             `json:"count" doc:"How many tasks it stands for"`
+	Late  int             `json:"late,omitempty" doc:"How many of them are overdue"`
 }
 
-// IsDanger reports whether somebody may be hurt if this task waits.
-func (t TaskItem) IsDanger() bool {
-	return t.tier() <= tierEmergency || KindOf(t.Kind).Harm == HarmSafety
+// IsDanger reports whether somebody may be hurt if t waits.
+func IsDanger(t todo.TaskItem) bool {
+	return tierOf(&t) <= tierEmergency || KindOf(t).Harm == todo.HarmSafety
 }
 
 // person is equal for the tasks that the reader may know to be about one person.
@@ -60,7 +61,7 @@ func assignRows(list []candidate, by domain.Actor, now time.Time) {
 	inDanger, emergencies := map[string]bool{}, 0
 	for i := range list {
 		switch f := &list[i]; {
-		case f.AtRisk, KindOf(f.Kind).Harm == HarmSafety:
+		case f.AtRisk, kindOf(&f.TaskItem).Harm == todo.HarmSafety:
 			inDanger[f.person()] = true
 		case f.Urgency == domain.Within24h && emergencies < mostEmergencies:
 			inDanger[f.person()] = true
@@ -76,13 +77,13 @@ func assignRows(list []candidate, by domain.Actor, now time.Time) {
 	}
 }
 
-func partOf(e TaskItem, by domain.Actor, now time.Time) Part {
+func partOf(e todo.TaskItem, by domain.Actor, now time.Time) Part {
 	switch sectionOf(e, by, now) {
-	case SectionDanger, SectionEmergency, SectionRisk, SectionUrgent, SectionPriority:
+	case todo.SectionDanger, todo.SectionEmergency, todo.SectionRisk, todo.SectionUrgent, todo.SectionPriority:
 		return PartFirst
-	case SectionSoon, SectionResting:
+	case todo.SectionSoon, todo.SectionResting:
 		return PartLater
-	case SectionInformation:
+	case todo.SectionInformation:
 		return PartInformation
 	}
 	if !e.At.IsZero() && domain.DayOf(e.At) == domain.DayOf(now) {

@@ -8,6 +8,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -54,7 +55,7 @@ func (x *Index) shownToToken(tx domain.Tx, by domain.Actor, list []candidate) (o
 		hides = len(all) > len(out)
 	}
 	out, err = x.withoutDone(tx, by, out)
-	return foldVisits(out), hides, err
+	return withoutRepeats(out), hides, err
 }
 
 // shown leaves out what by may not know of, and strips the details where they may only know that
@@ -64,7 +65,7 @@ func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []ca
 	if list, err = x.withDangers(tx, by, list); err != nil {
 		return nil, err
 	}
-	if list, err = x.protectFieldTasks(domain.UnguardedTx(tx), by, list); err != nil {
+	if list, err = x.filterByProviders(domain.UnguardedTx(tx), by, list); err != nil {
 		return nil, err
 	}
 	out = list[:0]
@@ -89,11 +90,12 @@ func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []ca
 			f.veiled, f.Secret, f.Path = true, len(f.on.confidentiality) > 0, "/kasus/"+string(f.on.id)+"/piket"
 			out = append(out, f)
 		case f.For.Still:
-			f.TaskItem, f.on = TaskItem{Kind: f.Kind, Path: f.Path, Since: f.Since}, subject{}
+			f.TaskItem, f.on = todo.TaskItem{Kind: f.Kind, Traits: f.Traits, Path: f.Path, Since: f.Since}, subject{}
 			out = append(out, f)
 		case len(f.on.confidentiality) > 0 && x.cfg.Authorizer.Check(tx, by, domain.GrantSecrecy, nil) == nil:
-			f.TaskItem = TaskItem{
+			f.TaskItem = todo.TaskItem{
 				Kind:    f.Kind,
+				Traits:  f.Traits,
 				Handoff: f.Handoff,
 				Balai:   f.Balai,
 				Due:     f.Due,
@@ -104,14 +106,18 @@ func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []ca
 			}
 			f.on = subject{}
 			out = append(out, f)
-		case isInboundEmergency(f.TaskItem) && x.cfg.Authorizer.Check(tx, by, domain.Entrust, f.on.asCase()) == nil:
-			f.TaskItem = TaskItem{Kind: InboundEmergency, Due: f.Due, Since: f.Since, Urgency: f.Urgency, Path: "/piket"}
+		case f.reachesDuty() && x.cfg.Authorizer.Check(tx, by, domain.Entrust, f.on.asCase()) == nil:
+			f.TaskItem = todo.TaskItem{Kind: InboundEmergency, Due: f.Due, Since: f.Since, Urgency: f.Urgency, Path: "/piket"}
 			f.on = subject{}
 			out = append(out, f)
 		}
 		err = nil
 	}
 	return out, nil
+}
+
+func (f *candidate) reachesDuty() bool {
+	return f.Urgency == domain.Within24h && kindOf(&f.TaskItem).ReachesDuty
 }
 
 func (x *Index) may(tx domain.Tx, by domain.Actor, f candidate) error {
@@ -125,7 +131,7 @@ func (x *Index) may(tx domain.Tx, by domain.Actor, f candidate) error {
 }
 
 // withPerson adds the case number and the name of the person, as far as by may know.
-func (x *Index) withPerson(tx *domain.GuardedTx, by domain.Actor, f candidate) (TaskItem, error) {
+func (x *Index) withPerson(tx *domain.GuardedTx, by domain.Actor, f candidate) (todo.TaskItem, error) {
 	tx.Shows(f.on.id, f.Case)
 	if f.on.id == "" {
 		return f.TaskItem, nil
@@ -157,7 +163,7 @@ func (x *Index) withPerson(tx *domain.GuardedTx, by domain.Actor, f candidate) (
 }
 
 // withName adds the person's name if by reads the case c, and otherwise the initials.
-func (x *Index) withName(tx *domain.GuardedTx, by domain.Actor, f candidate, c domain.Case, reads bool) (TaskItem, error) {
+func (x *Index) withName(tx *domain.GuardedTx, by domain.Actor, f candidate, c domain.Case, reads bool) (todo.TaskItem, error) {
 	p, err := domain.PersonOf(tx, c)
 	if err == nil && reads && len(p.Cases) > 1 { // another episode may be closed to the reader
 		p, err = domain.PersonFor(tx, x.cfg.Authorizer, by, c)
@@ -182,7 +188,7 @@ func (x *Index) withName(tx *domain.GuardedTx, by domain.Actor, f candidate, c d
 	return f.TaskItem, nil
 }
 
-func (x *Index) withPersons(tx *domain.GuardedTx, by domain.Actor, list []candidate) (out []TaskItem, err error) {
+func (x *Index) withPersons(tx *domain.GuardedTx, by domain.Actor, list []candidate) (out []todo.TaskItem, err error) {
 	for _, f := range list {
 		e, err := x.withPerson(tx, by, f)
 		if err != nil {
@@ -196,8 +202,25 @@ func (x *Index) withPersons(tx *domain.GuardedTx, by domain.Actor, list []candid
 
 // isPrivate reports whether f is about a person, so that the audit trail must record the read.
 func (f candidate) isPrivate() bool {
-	return f.on.id != "" || f.Handoff != "" || f.For.May == access.Outreach
+	return f.on.id != "" || f.Handoff != "" || kindOf(&f.TaskItem).Audited
 }
 
 // ofTasks is a word of the audit trail.
 const ofTasks = "errands"
+
+// withoutRepeats leaves out each urgent task about somebody whom another row of the list names already.
+func withoutRepeats(list []candidate) []candidate {
+	named := map[domain.CaseID]int{} // how pressing that row is, from 1
+	for _, f := range list {
+		if f.Urgency != "" && (f.Kind == NoWorker || f.Kind == ToKnow+access.NoticeHere || f.Stage == domain.Access) {
+			of := f.on.id
+			if f.Notice != nil {
+				of = f.Notice.Case
+			}
+			named[of] = max(named[of], domain.NotUrgent.Rank()-f.Urgency.Rank())
+		}
+	}
+	return slices.DeleteFunc(list, func(f candidate) bool {
+		return f.Repeats != "" && f.Urgency != "" && named[f.Repeats] >= domain.NotUrgent.Rank()-f.Urgency.Rank()
+	})
+}

@@ -8,8 +8,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A tally counts and sorts the open cases as they change, so that no page passes all of them.
@@ -129,7 +127,7 @@ func (x *Index) countBeds(tx domain.Tx) (n BedCount, err error) {
 	if err != nil {
 		return n, err
 	}
-	dormitories, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
+	dormitories, err := care.HousesTable.Rows(tx, domain.NodeOwner)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, h := range dormitories {

@@ -20,11 +20,13 @@ import (
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/referral"
 	"serasi/node/domain/staffing"
+	"serasi/node/domain/todo"
 	"serasi/node/office/importexport"
 	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
+	"serasi/node/tests/tasktest"
 	"serasi/replication/ledger"
 )
 
@@ -38,6 +40,23 @@ type balai struct {
 	store *domaintest.Store
 	now   time.Time
 	lines int
+
+	afterView func() // runs once, when the index's next view has ended
+}
+
+// watchedStore is the store as the index gets it.
+type watchedStore struct {
+	domain.Store
+	b *balai
+}
+
+func (s watchedStore) View(f func(domain.Tx) error) error {
+	err := s.Store.View(f)
+	if after := s.b.afterView; after != nil {
+		s.b.afterView = nil
+		after()
+	}
+	return err
 }
 
 func (b *balai) Record(domain.Tx, domain.AuditEntry) error { b.lines++; return nil }
@@ -45,7 +64,7 @@ func (b *balai) Record(domain.Tx, domain.AuditEntry) error { b.lines++; return n
 func newBalai(t *testing.T) *balai {
 	b := &balai{t: t, store: &domaintest.Store{}, now: now}
 	b.Index = tasklist.New(tasklist.Config{
-		Guard: domain.Guard{Store: b.store, Authorizer: access.Authorizer{Clock: func() time.Time { return b.now }}, Trail: b},
+		Guard: domain.Guard{Store: watchedStore{b.store, b}, Authorizer: access.Authorizer{Clock: func() time.Time { return b.now }}, Trail: b},
 		Clock: func() time.Time { return b.now }, Zone: time.UTC, Balai: "SRK",
 		Cards: func(_ context.Context, _ domain.Actor, ids []domain.CaseID) ([]domain.Card, error) {
 			return cardsOf(ids), nil
@@ -54,7 +73,8 @@ func newBalai(t *testing.T) *balai {
 			return func(domain.Case) ([]care.Due, error) { return slices.Clone(b.dues), nil }
 		},
 	})
-	b.store.Wrote = b.Wrote
+	b.Use(tasktest.Providers(nil)...)
+	b.store.KeepHistory()
 	for _, r := range staffing.Roles {
 		b.put(table.Users, "", string(user(r)), map[string]any{"id": user(r), "roles": []domain.Role{r}, "unit": "anak", "password": "x"})
 	}
@@ -84,7 +104,7 @@ func (b *balai) open(id string, change ...func(*domain.Case)) {
 }
 
 // asks returns what waits for somebody of a role.
-func (b *balai) asks(r domain.Role, grants ...domain.ConfidentialityGroup) []tasklist.TaskItem {
+func (b *balai) asks(r domain.Role, grants ...domain.ConfidentialityGroup) []todo.TaskItem {
 	b.t.Helper()
 	page, err := b.TaskItems(b.t.Context(), domain.Actor{User: user(r), Roles: []domain.Role{r}, Unit: "anak", Grants: grants},
 		tasklist.TaskQuery{})
@@ -205,7 +225,7 @@ func TestNobodyWaitsUnseen(t *testing.T) {
 		b.put(table.Outsides, "c1", "x", referral.PartnerReferral{ID: "x", State: referral.OutsideSent, Case: "c1", Due: "2099-03-03"})
 		b.put(table.Limits, "c1", "c1", struct{}{})
 		b.put(table.Handoffs, "", "h", referral.Handoff{ID: "h", Box: referral.Out, Case: "c1", Stage: "departed", Stopped: now})
-		if list := b.asks(domain.Head); len(list) != 2 || list[0].Kind != tasklist.ToStop || list[1].Kind != tasklist.ToStop {
+		if list := b.asks(domain.Head); len(list) != 2 || list[0].Kind != todo.ToStop || list[1].Kind != todo.ToStop {
 			b.t.Errorf("the head reads %+v", list)
 		}
 	}
@@ -217,7 +237,7 @@ func TestNobodyWaitsUnseen(t *testing.T) {
 	maps.Copy(states, map[string]func(*balai){
 		"question of another balai": func(b *balai) { b.put(table.HeardInquiries, "", "x", directory.HeardInquiry{ID: "x", From: "GWA"}) },
 		"answer to a question": func(b *balai) {
-			b.put(table.InquiryIndex, "", "x", tasklist.Echo{Case: "c1", By: user(domain.Worker), Unread: []domain.BalaiCode{"GWA"}})
+			b.put(table.InquiryIndex, "", "x", map[string]any{"case": "c1", "by": user(domain.Worker), "unread": []string{"GWA"}})
 		},
 		"complaint":       func(b *balai) { b.put(table.Complaints, "", "x", registers.Complaint{ID: "x"}) },
 		"privacy request": func(b *balai) { b.put(table.Requests, "c1", "x", privacy.SubjectRequest{ID: "x"}) },
@@ -336,7 +356,7 @@ func TestADraftWaitsForItsWriter(t *testing.T) {
 	b.put(table.Drafts, "c1", row, caseload.Draft{Form: "catatan", Case: "c1", By: user(domain.Worker), At: now})
 	list := b.asks(domain.Worker)
 	const page = "/draf?kasus=c1&nama=catatan"
-	if want := []tasklist.TaskItem{{Kind: tasklist.HalfTyped, Path: page, Form: page, Key: list[0].Key, Since: now}}; !reflect.DeepEqual(list,
+	if want := []todo.TaskItem{{Kind: tasklist.HalfTyped, Path: page, Form: page, Key: list[0].Key, Since: now}}; !reflect.DeepEqual(list,
 		want) {
 		t.Errorf("the writer reads %+v", list)
 	}

@@ -10,8 +10,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -30,7 +29,7 @@ func (x *Index) Told(ctx context.Context, by domain.Actor, id domain.CaseID) (li
 	}
 	on, tasks := k.on(), k.allTasks()
 	x.mu.Unlock()
-	i := slices.IndexFunc(tasks, func(w AssignedTask) bool { return lacksWorker(w.Kind) })
+	i := slices.IndexFunc(tasks, func(w todo.Task) bool { return lacksWorker(w.Kind) })
 	err = x.look(ctx, by, func(tx *domain.GuardedTx) error {
 		if on.by == "" || on.by != by.User {
 			if _, err := tx.Case(domain.ReadCase, id); errors.Is(err, domain.NotFound) {
@@ -53,7 +52,7 @@ func (x *Index) Told(ctx context.Context, by domain.Actor, id domain.CaseID) (li
 			}
 			if i >= 0 {
 				who := domain.Actor{User: user, Roles: a.Roles, Unit: a.Unit, Grants: grants[user]}
-				seen, err := x.shown(tx, who, []candidate{{AssignedTask: tasks[i], on: on}})
+				seen, err := x.shown(tx, who, []candidate{{Task: tasks[i], on: on}})
 				if err != nil {
 					return err
 				}
@@ -62,7 +61,7 @@ func (x *Index) Told(ctx context.Context, by domain.Actor, id domain.CaseID) (li
 				}
 			}
 			var u domain.User
-			if _, err := tx.Get(table.Users, domain.NodeOwner, string(user), &u); err != nil {
+			if _, err := domain.UsersTable.Get(tx, domain.NodeOwner, user, &u); err != nil {
 				return fmt.Errorf("read an account: %w", err)
 			}
 			list = append(list, domain.Colleague{ID: user, Name: u.Name, Roles: u.Roles, Unit: u.Unit})
@@ -84,7 +83,7 @@ func (x *Index) Told(ctx context.Context, by domain.Actor, id domain.CaseID) (li
 // grantsAt are the secrecy groups that each account may see at a time.
 func grantsAt(tx domain.Tx, at time.Time) (map[domain.UserID][]domain.ConfidentialityGroup, error) {
 	all := map[domain.UserID][]domain.ConfidentialityGroup{}
-	grants, err := stored.Rows[access.Grant](tx, table.Grants, domain.NodeOwner)
+	grants, err := access.GrantsTable.Rows(tx, domain.NodeOwner)
 	for _, g := range grants {
 		if g.Holds(at) {
 			all[g.User] = append(all[g.User], g.Group)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 )
 
 // UrgentMarks returns a mark for each urgent thing on the page of by, apart from their own drafts.
@@ -29,7 +30,7 @@ func (x *Index) UrgentMarks(ctx context.Context, by domain.Actor) (marks []strin
 		if f.Kind == ClosedAtRisk {
 			f.at = f.urgentMark()
 		} else if f.watch != nil { // each new sign calls once
-			f.at = candidate{AssignedTask: AssignedTask{TaskItem: TaskItem{Kind: InDanger, Path: f.signs[0].ID}}, on: f.on}.urgentMark()
+			f.at = candidate{Task: todo.Task{TaskItem: todo.TaskItem{Kind: InDanger, Path: f.signs[0].ID}}, on: f.on}.urgentMark()
 		}
 		if f.Urgency != "" {
 			marks = append(marks, f.at)

@@ -14,6 +14,7 @@ import (
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/disclosure"
+	"serasi/node/domain/todo"
 )
 
 // A WorklistQuery asks for a page of the open cases.
@@ -43,7 +44,7 @@ type CaseLine struct {
 	Card    domain.Card    `json:"card"`
 	Urgency domain.Urgency `json:"urgency,omitempty" doc:"24h or 3d, while the person waits for first help"`
 	Need    string         `json:"need,omitempty" doc:"Never of a secret case: others may see the screen"`
-	Next    *TaskItem      `json:"next,omitempty" doc:"What is due first"`
+	Next    *todo.TaskItem `json:"next,omitempty" doc:"What is due first"`
 	Version uint64         `json:"version,omitempty" doc:"Of the case, if you may give it to somebody"`
 	Dangers []danger.Kind  `json:"dangers,omitempty" doc:"What is feared for the person"`
 }
@@ -208,9 +209,9 @@ func (x *Index) eachSighting(by domain.Actor, marks map[domain.CaseID][]danger.K
 func listedUrgency(c domain.Case) domain.Urgency {
 	switch c.State {
 	case domain.Open:
-		return pressing(c)
+		return todo.Pressing(c)
 	case domain.OnOffer, domain.Arriving:
-		return urgent(c.Urgency)
+		return todo.Urgent(c.Urgency)
 	}
 	return ""
 }
@@ -224,8 +225,8 @@ func (d deadline) compare(other deadline) int {
 	return cmp.Or(cmp.Compare(d.due, other.due), cmp.Compare(d.at, other.at))
 }
 
-// deadline is noDeadline as long as t does not wait yet.
-func (t AssignedTask) deadline(now time.Time) deadline {
+// deadlineOf is noDeadline as long as t does not wait yet.
+func deadlineOf(t todo.Task, now time.Time) deadline {
 	switch {
 	case t.Due.IsZero() || t.From.After(now):
 		return noDeadline
@@ -236,9 +237,9 @@ func (t AssignedTask) deadline(now time.Time) deadline {
 }
 
 // firstDeadline is the earliest of first and the deadlines in list.
-func firstDeadline(first deadline, list []AssignedTask, now time.Time) deadline {
+func firstDeadline(first deadline, list []todo.Task, now time.Time) deadline {
 	for _, w := range list {
-		if d := w.deadline(now); d.compare(first) < 0 {
+		if d := deadlineOf(w, now); d.compare(first) < 0 {
 			first = d
 		}
 	}
@@ -247,7 +248,7 @@ func firstDeadline(first deadline, list []AssignedTask, now time.Time) deadline 
 
 // listedTasks are the assigned and the planned tasks of an entry that a list may name. The task to compare a
 // double is left out: it could betray a secret case.
-func (x *Index) listedTasks(tasks []AssignedTask, dues []care.Due) []AssignedTask {
+func (x *Index) listedTasks(tasks []todo.Task, dues []care.Due) []todo.Task {
 	list := slices.Clone(tasks)
 	for _, d := range dues {
 		if d.Kind != care.DueDouble {
@@ -296,7 +297,7 @@ func (x *Index) Lines(ctx context.Context, by domain.Actor, cards []domain.Card)
 }
 
 // nextIn returns what is due first in a case, or nil if nothing has a deadline.
-func (x *Index) nextIn(id domain.CaseID) *TaskItem {
+func (x *Index) nextIn(id domain.CaseID) *todo.TaskItem {
 	now := x.cfg.Clock()
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -312,5 +313,5 @@ func (x *Index) nextIn(id domain.CaseID) *TaskItem {
 	if first == noDeadline {
 		return nil
 	}
-	return &list[slices.IndexFunc(list, func(w AssignedTask) bool { return w.deadline(now) == first })].TaskItem
+	return &list[slices.IndexFunc(list, func(w todo.Task) bool { return deadlineOf(w, now) == first })].TaskItem
 }

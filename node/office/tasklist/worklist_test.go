@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 )
 
@@ -114,7 +115,7 @@ func TestEveryRestingCaseIsNamed(t *testing.T) {
 	for i := range 150 {
 		b.open(fmt.Sprint("c", i), func(c *domain.Case) { c.Changed = now.AddDate(0, 0, -15-i) })
 	}
-	resting := slices.DeleteFunc(b.asks(domain.Worker), func(e tasklist.TaskItem) bool { return e.Kind != tasklist.Resting })
+	resting := slices.DeleteFunc(b.asks(domain.Worker), func(e todo.TaskItem) bool { return e.Kind != tasklist.Resting })
 	if len(resting) != 150 {
 		t.Errorf("%d of 150 resting cases are named", len(resting))
 	}

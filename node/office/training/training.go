@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
@@ -38,7 +38,7 @@ type Setting struct {
 	On bool `json:"on"`
 }
 
-const settingRow = "training"
+var settingRow = stored.Setting[Setting]{ID: "training"}
 
 // Mode is the switch and the ground. It is safe for concurrent use.
 type Mode struct {
@@ -59,7 +59,7 @@ func New(guard domain.Guard, build func(context.Context) (Ground, error)) *Mode 
 func (m *Mode) IsOn() bool {
 	var s Setting
 	err := m.guard.ViewImpersonal(func(tx domain.Tx) error {
-		_, err := tx.Get(table.Settings, domain.NodeOwner, settingRow, &s)
+		_, err := settingRow.Get(tx, &s)
 		return err
 	})
 	return err == nil && s.On
@@ -78,7 +78,7 @@ func (m *Mode) Switch(ctx context.Context, by domain.Actor, s Setting) (Setting,
 		what = "on"
 	}
 	err := m.guard.Write(ctx, by, access.RunTraining, what, func(tx *domain.GuardedTx) error {
-		return tx.Put(table.Settings, domain.NodeOwner, settingRow, s)
+		return settingRow.Put(tx, s)
 	})
 	if err != nil || s.On {
 		return s, err

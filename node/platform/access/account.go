@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // NewUser is what an account is made of.
@@ -57,6 +59,8 @@ type Token struct {
 	Revoked bool          `json:"revoked,omitempty"`
 	Scrapes bool          `json:"scrapes,omitempty" doc:"A monitoring system has read the metrics with it, although it may do more"`
 }
+
+var TokensTable = stored.Table[Token]{Name: table.Tokens}
 
 // NewToken is what a token is made of.
 type NewToken struct {

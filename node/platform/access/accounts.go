@@ -7,11 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/concurrent"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -67,9 +67,9 @@ type Accounts struct {
 	issuer     string
 	demand     []domain.Role // see Config.SecondFactor
 	alertWays  AlertWays
-	failing    sync.Map // AlertWays with one way: the []domain.UserID whose last message failed
-	delivered  sync.Map // the same: the map[domain.UserID]time.Time of the last message that left
-	bells      sync.Map // its keys are the chan struct{} of AlertAddressBell
+	failing    concurrent.Map // AlertWays with one way: the []domain.UserID whose last message failed
+	delivered  concurrent.Map // the same: the map[domain.UserID]time.Time of the last message that left
+	bells      concurrent.Map // its keys are the chan struct{} of AlertAddressBell
 	log        *slog.Logger
 	facts      *feature.Facts
 	trail      AuditTrail
@@ -105,6 +105,7 @@ func New(c Config) (*Accounts, error) {
 	}
 	trail, authorizer := AuditTrail{Clock: c.Clock}, Authorizer{Clock: c.Clock}
 	return &Accounts{
+		failing: concurrent.NewMap(), delivered: concurrent.NewMap(), bells: concurrent.NewMap(),
 		store: c.Store, clock: c.Clock, issuer: cmp.Or(c.Issuer, "SERASI"), demand: c.SecondFactor, log: c.Log,
 		trail: trail, authorizer: authorizer, guard: domain.Guard{Store: c.Store, Authorizer: authorizer, Trail: trail},
 		passwords:  newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
@@ -157,6 +158,8 @@ type account struct {
 	ArrivedAt time.Time `json:"arrivedAt,omitzero"` // zero: an earlier release noted Arrived
 }
 
+var accountsTable = stored.Table[account]{Name: table.Users}
+
 // actor is what a use case may know of a, but for its grants.
 func (a account) actor(via string) domain.Actor {
 	return domain.Actor{User: a.ID, Name: a.Name, Roles: a.Roles, Unit: a.Unit, Via: via}
@@ -201,11 +204,11 @@ func (a *Accounts) List(by domain.Actor) ([]domain.User, error) {
 var errNoAccount = domain.NotFound.Because("there is no such account")
 
 func getAccount(tx domain.Tx, id domain.UserID) (account, error) {
-	return stored.Need[account](tx, table.Users, domain.NodeOwner, string(id), errNoAccount)
+	return accountsTable.Need(tx, domain.NodeOwner, string(id), errNoAccount)
 }
 
 func putAccount(tx domain.Tx, row account) error {
-	return putRow(tx, table.Users, string(row.ID), row)
+	return accountsTable.Put(tx, domain.NodeOwner, row.ID, row)
 }
 
 // saveAccount is putAccount for a change that may close the account: then all features hear of it.
@@ -226,7 +229,7 @@ func saveAccount(facts *feature.Facts, tx domain.Tx, row account) error {
 
 // eachAccount calls f for each account until it returns false.
 func eachAccount(tx domain.Tx, f func(account) bool) error {
-	return tx.Each(table.Users, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+	return accountsTable.Scan(tx, domain.NodeOwner, "", func(_ string, decode func(*account) error) (bool, error) {
 		var row account
 		if err := decode(&row); err != nil {
 			return false, fmt.Errorf("account: %w", err)

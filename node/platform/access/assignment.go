@@ -28,6 +28,8 @@ type StaffAssignment struct {
 	GivesDoses bool `json:"givesDoses,omitempty" doc:"The head lets this carer see and give the listed doses"`
 }
 
+var AssignmentsTable = stored.Table[StaffAssignment]{Name: table.Assignments}
+
 func (s StaffAssignment) row() string { return string(s.Place) + string(s.User) + s.ID }
 
 func (s StaffAssignment) remove(tx domain.Tx) error {
@@ -63,7 +65,7 @@ const (
 
 // assignmentsWith returns the rows with a prefix, except those whose end was heard from a backup peer.
 func assignmentsWith(tx domain.Tx, prefix string) ([]StaffAssignment, error) {
-	all, err := stored.WithPrefix[StaffAssignment](tx, table.Assignments, domain.NodeOwner, prefix)
+	all, err := AssignmentsTable.WithPrefix(tx, domain.NodeOwner, prefix)
 	return slices.DeleteFunc(all, func(s StaffAssignment) bool { return revocation.IsEnding(tx, table.Assignments, s.row()) }), err
 }
 
@@ -162,7 +164,7 @@ func (s StaffAssignment) save(tx domain.Tx) error {
 			}
 		}
 	}
-	return putRow(tx, table.Assignments, s.row(), s)
+	return AssignmentsTable.Put(tx, domain.NodeOwner, s.row(), s)
 }
 
 // EndAssignment takes a colleague off a house or a course, also during the review after a restore. A second call changes nothing.
@@ -184,14 +186,14 @@ func (a *Accounts) EndAssignment(ctx context.Context, by domain.Actor, place car
 
 // readAssignmentEnd counts a missing row as ended. Its id is never used again.
 func readAssignmentEnd(tx domain.Tx, e revocation.Effect) (says string, known bool, _ error) {
-	if found, err := tx.Get(e.Table, e.Owner, e.ID, new(struct{})); found || err != nil {
+	if found, err := stored.Has(tx, e.Table, e.Owner, e.ID); found || err != nil {
 		return "", false, err
 	}
 	return revocation.Ended, true, nil
 }
 
 func (l *entranceList) addAssignments(tx domain.Tx) error {
-	return stored.Each(tx, table.Assignments, domain.NodeOwner, "", func(_ string, s StaffAssignment) error {
+	return AssignmentsTable.Each(tx, domain.NodeOwner, "", func(_ string, s StaffAssignment) error {
 		place, err := WorkplaceOf(tx, s.Place)
 		if !s.isOver(l.now) {
 			l.add("assignment", s.User, s.ID, place.Name, s.Since, s.remove)

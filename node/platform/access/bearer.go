@@ -35,7 +35,7 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (domain.Acto
 	var t Token
 	var by domain.Actor
 	err := a.guard.ViewImpersonal(func(tx domain.Tx) error {
-		found, err := tx.Get(table.Tokens, domain.NodeOwner, hash, &t)
+		found, err := TokensTable.Get(tx, domain.NodeOwner, hash, &t)
 		if err != nil {
 			return err
 		}
@@ -74,13 +74,13 @@ func (a *Accounts) noteTokenUse(ctx context.Context, hash string, used, now time
 	}
 	a.writeBestEffort(ctx, func(tx domain.Tx) error {
 		var t Token
-		found, err := tx.Get(table.Tokens, domain.NodeOwner, hash, &t)
+		found, err := TokensTable.Get(tx, domain.NodeOwner, hash, &t)
 		if err != nil || !found || !minute.After(t.Used) {
 			return err
 		}
 		t.Used = minute
 		t.Scrapes = t.Scrapes || a.scrapers.has(t.ID)
-		return tx.Put(table.Tokens, domain.NodeOwner, hash, t)
+		return TokensTable.Put(tx, domain.NodeOwner, hash, t)
 	})
 }
 
@@ -100,7 +100,7 @@ func tokenByID(tx domain.Tx, id string) (t Token, hash string, err error) {
 	if len(id) != idLen {
 		return t, "", domain.Unknown.Because("%s", badToken)
 	}
-	err = eachRow(tx, table.Tokens, id, func(row string, found Token) { hash, t = row, found })
+	err = eachRow(tx, TokensTable, id, func(row string, found Token) { hash, t = row, found })
 	if err == nil && hash == "" {
 		err = domain.Unknown.Because("%s", badToken)
 	}
@@ -111,7 +111,7 @@ func tokenByID(tx domain.Tx, id string) (t Token, hash string, err error) {
 // written: a walk must not meet its own changes.
 func revokeAll(tx domain.Tx, of domain.UserID) error {
 	live := map[string]Token{}
-	err := eachRow(tx, table.Tokens, "", func(hash string, t Token) {
+	err := eachRow(tx, TokensTable, "", func(hash string, t Token) {
 		if t.User == of && !t.Revoked {
 			live[hash] = t
 		}
@@ -121,7 +121,7 @@ func revokeAll(tx domain.Tx, of domain.UserID) error {
 	}
 	for hash, t := range live {
 		t.Revoked = true
-		if err := tx.Put(table.Tokens, domain.NodeOwner, hash, t); err != nil {
+		if err := TokensTable.Put(tx, domain.NodeOwner, hash, t); err != nil {
 			return fmt.Errorf("token: %w", err)
 		}
 	}
@@ -131,7 +131,7 @@ func revokeAll(tx domain.Tx, of domain.UserID) error {
 // roomForToken bounds how many live tokens one account has.
 func roomForToken(tx domain.Tx, of domain.UserID, now time.Time) error {
 	n := 0
-	err := eachRow(tx, table.Tokens, "", func(_ string, t Token) {
+	err := eachRow(tx, TokensTable, "", func(_ string, t Token) {
 		if t.User == of && !t.Revoked && now.Before(t.Expires) {
 			n++
 		}

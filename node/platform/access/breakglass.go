@@ -66,6 +66,8 @@ type Glass struct {
 	Reviewed time.Time     `json:"reviewed,omitzero"`
 }
 
+var BreakGlassTable = stored.Table[Glass]{Name: table.BreakGlass}
+
 // Overdue reports whether nobody has judged g in time.
 func (g Glass) Overdue(at time.Time) bool { return g.Verdict == "" && at.After(g.Due) }
 
@@ -89,7 +91,7 @@ func glassOpen(tx domain.Tx, user domain.UserID, id domain.CaseID, at time.Time)
 	if id == "" || user == "" {
 		return false, nil
 	}
-	all, err := stored.Rows[Glass](tx, table.BreakGlass, id)
+	all, err := BreakGlassTable.Rows(tx, id)
 	return slices.ContainsFunc(all, func(g Glass) bool {
 		return g.User == user && at.Before(g.Until) && !at.Before(g.At)
 	}), err
@@ -119,7 +121,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 			return err
 		}
 		g.Number = c.Number
-		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {
+		if err := BreakGlassTable.Put(tx, id, g.ID, g); err != nil {
 			return fmt.Errorf("break glass: %w", err)
 		}
 		return a.TellWatchers(tx, c, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name})
@@ -134,7 +136,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 // Emergencies returns the cases that were opened in an emergency: those not judged yet first, by
 // when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by domain.Actor) ([]Glass, error) {
-	list, err := Oversee(ctx, a.guard, by, "emergencies", table.BreakGlass, func(_ domain.Tx, c domain.Case, g *Glass) error {
+	list, err := Oversee(ctx, a.guard, by, "emergencies", BreakGlassTable, func(_ domain.Tx, c domain.Case, g *Glass) error {
 		if ConfidentialityHides(by, c) {
 			g.Why, g.Words = "", ""
 		}
@@ -159,7 +161,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domai
 		return g, err
 	}
 	err = a.guard.WriteCase(ctx, by, domain.Review, "emergency", id, func(tx *domain.GuardedTx, c domain.Case) error {
-		found, err := tx.Get(table.BreakGlass, string(id), glass, &g)
+		found, err := BreakGlassTable.Get(tx, id, glass, &g)
 		switch {
 		case err != nil:
 			return fmt.Errorf("break glass: %w", err)
@@ -173,7 +175,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domai
 			return ErrNeedsGrant
 		}
 		g.Verdict, g.Words, g.Reviewer, g.Reviewed = v.Verdict, v.Words, by.User, a.clock().UTC()
-		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {
+		if err := BreakGlassTable.Put(tx, id, g.ID, g); err != nil {
 			return fmt.Errorf("break glass: %w", err)
 		}
 		if v.Verdict != Misused {

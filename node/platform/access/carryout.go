@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // A confirmation carries out what was asked, in the same transaction. Scripts for earlier releases repeat
@@ -124,7 +123,7 @@ func (a *Accounts) activateLink(tx domain.Tx, s *TwoPersonRequest, id domain.Use
 
 // findTwoPersonRequest returns the newest request that matches, or the zero Second.
 func findTwoPersonRequest(tx domain.Tx, matches func(TwoPersonRequest) bool) (found TwoPersonRequest, err error) {
-	err = eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) {
+	err = eachRow(tx, SecondsTable, "", func(_ string, s TwoPersonRequest) {
 		if matches(s) {
 			found = s
 		}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -20,6 +21,11 @@ type listReads struct {
 	Lines []uint64 `json:"l"`
 }
 
+var auditByCaseTable = stored.Table[listReads]{Name: table.AuditByCase}
+
+// linesByCaseTable has the empty rows of that table, whose ids are those of lines in the audit trail.
+var linesByCaseTable = stored.Table[struct{}]{Name: table.AuditByCase}
+
 // listReadsPrefix begins the id of listReads. The month and the reader follow.
 const listReadsPrefix = "l"
 
@@ -29,7 +35,7 @@ func (t AuditTrail) indexListed(tx domain.Tx, line domain.AuditEntry) error {
 	rowID := listReadsPrefix + at.Format("0601") + string(line.User)
 	for _, id := range line.Covered() {
 		var row listReads
-		found, err := tx.Get(table.AuditByCase, string(id), rowID, &row)
+		found, err := auditByCaseTable.Get(tx, id, rowID, &row)
 		if err != nil {
 			return err
 		}
@@ -44,7 +50,7 @@ func (t AuditTrail) indexListed(tx domain.Tx, line domain.AuditEntry) error {
 			}
 		}
 		row.Day, row.Lines = at.Day(), append(row.Lines, line.Seq)
-		if err := tx.Put(table.AuditByCase, string(id), rowID, row); err != nil {
+		if err := auditByCaseTable.Put(tx, id, rowID, row); err != nil {
 			return err
 		}
 	}
@@ -53,7 +59,7 @@ func (t AuditTrail) indexListed(tx domain.Tx, line domain.AuditEntry) error {
 
 // LinesOfCase returns the numbers of the audit lines about a case, the oldest first.
 func LinesOfCase(tx domain.Tx, id domain.CaseID) (numbers []uint64, _ error) {
-	err := tx.Each(table.AuditByCase, string(id), "", func(rowID string, decode func(any) error) (bool, error) {
+	err := auditByCaseTable.Scan(tx, id, "", func(rowID string, decode func(*listReads) error) (bool, error) {
 		if strings.HasPrefix(rowID, listReadsPrefix) {
 			var row listReads
 			err := decode(&row)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // TellOfClosedDay gives a NoticeClosed to some accounts and to all with one of the roles, or to the
@@ -22,7 +21,7 @@ func TellOfClosedDay(tx domain.Tx, now time.Time, n Notice, users []domain.UserI
 	matter := sha256.Sum256([]byte(string(n.Day) + n.About + string(n.Case)))
 	n.Kind, n.At, n.ID = NoticeClosed, now.UTC(), fmt.Sprintf("%012x%.10x", now.Truncate(24*time.Hour).UnixMilli(), matter[:])
 	for _, n.To = range to {
-		if err := tx.Put(table.Notices, domain.NodeOwner, noticeRow(n), n); err != nil {
+		if err := NoticesTable.Put(tx, domain.NodeOwner, noticeRow(n), n); err != nil {
 			return fmt.Errorf("notice: %w", err)
 		}
 	}

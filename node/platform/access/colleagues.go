@@ -7,15 +7,13 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // Colleagues returns the accounts in use, by name: whom to ask, and whom to
 // choose for a case. Everybody who works here may know.
 func (a *Accounts) Colleagues(_ context.Context, by domain.Actor) (list []domain.Colleague, err error) {
 	err = a.view(by, a.right(domain.ReadStatus), func(tx domain.Tx) error {
-		kept, err := a.colleagues.Select(tx, table.Users, colleagueOf, func(c *domain.Colleague) bool { return c != nil })
+		kept, err := a.colleagues.Select(tx, accountsTable.ReadOnly, colleagueOf, func(c *domain.Colleague) bool { return c != nil })
 		slices.SortFunc(kept, func(x, y *domain.Colleague) int {
 			return cmp.Or(cmp.Compare(x.Name, y.Name), cmp.Compare(x.ID, y.ID))
 		})
@@ -55,7 +53,8 @@ func (a Authors) NameAt(id domain.UserID, written time.Time) string {
 func (a *Accounts) Authors(_ context.Context, by domain.Actor) (Authors, error) {
 	authors := Authors{byID: map[domain.UserID]*domain.User{}}
 	err := a.view(by, a.right(domain.ReadStatus), func(tx domain.Tx) error {
-		all, err := a.authors.Select(tx, table.Users, func(u domain.User) *domain.User { return &u }, func(*domain.User) bool { return true })
+		whole := func(u domain.User) *domain.User { return &u }
+		all, err := a.authors.Select(tx, domain.UsersTable, whole, func(*domain.User) bool { return true })
 		for _, u := range all {
 			authors.byID[u.ID] = u
 		}
@@ -82,7 +81,7 @@ type StaffMember struct {
 
 // StaffOf reads all accounts.
 func StaffOf(tx domain.Tx) (staff []StaffMember, err error) {
-	all, err := stored.Rows[account](tx, table.Users, domain.NodeOwner)
+	all, err := accountsTable.Rows(tx, domain.NodeOwner)
 	for _, a := range all {
 		staff = append(staff, StaffMember{a.User, a.Password != "", a.Left})
 	}

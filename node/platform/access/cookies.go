@@ -10,6 +10,7 @@ import (
 	"github.com/alexedwards/scs/v2"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -24,6 +25,8 @@ type session struct {
 	Locked bool              `json:"locked,omitempty"`
 	Kept   map[string]string `json:"kept,omitempty"`
 }
+
+var sessionsTable = stored.Table[session]{Name: table.Sessions}
 
 // theSession is the one value that the library keeps for us in its own.
 const theSession = "session"
@@ -86,7 +89,7 @@ func (sessionStore) FindCtx(ctx context.Context, hash string) ([]byte, bool, err
 		return nil, false, err
 	}
 	var row json.RawMessage
-	found, err := tx.Get(table.Sessions, domain.NodeOwner, hash, &row)
+	found, err := stored.JSON(table.Sessions).Get(tx, domain.NodeOwner, hash, &row)
 	return row, found, err
 }
 
@@ -95,7 +98,7 @@ func (sessionStore) CommitCtx(ctx context.Context, hash string, b []byte, _ time
 	if err != nil {
 		return err
 	}
-	return tx.Put(table.Sessions, domain.NodeOwner, hash, json.RawMessage(b))
+	return stored.JSON(table.Sessions).Put(tx, domain.NodeOwner, hash, json.RawMessage(b))
 }
 
 func (sessionStore) DeleteCtx(ctx context.Context, hash string) error {

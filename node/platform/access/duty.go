@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // Duty lists the staff who look after anybody who arrives while nobody else is there. They see that
@@ -18,16 +17,16 @@ type Duty struct {
 }
 
 // dutyRow is the id of the one Duty among the Settings.
-const dutyRow = "duty"
+var dutyRow = stored.Setting[Duty]{ID: "duty"}
 
 // DutyOf reads who is on duty.
 func DutyOf(tx domain.Tx) (Duty, error) {
-	return stored.Row[Duty](tx, table.Settings, domain.NodeOwner, dutyRow)
+	return dutyRow.Value(tx)
 }
 
 // Put writes who is on duty.
 func (d Duty) Put(tx domain.Tx) error {
-	return putRow(tx, table.Settings, dutyRow, Duty{Users: d.Users})
+	return dutyRow.Put(tx, Duty{Users: d.Users})
 }
 
 // maxDuty is how many may be on duty at once.

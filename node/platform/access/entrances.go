@@ -43,7 +43,7 @@ var EntranceKinds = func() []string {
 // codeEntrances lists the codes of one table that still open something. Each ends with its row.
 func codeEntrances(tx domain.Tx, k feature.TableHooks) (list []Entrance, err error) {
 	kind := k.Table.Table().Codes
-	err = stored.Each(tx, k.Table, domain.NodeOwner, "", func(hash, id string) error {
+	err = stored.As[string](k.Table).Each(tx, domain.NodeOwner, "", func(hash, id string) error {
 		what, made, err := k.Opens(tx, id)
 		if errors.Is(err, domain.NotFound) {
 			return nil
@@ -169,22 +169,22 @@ func (l *entranceList) shutOut(id domain.UserID, change func(*account)) func(dom
 }
 
 func (l *entranceList) addTokens(tx domain.Tx, s suspension) error {
-	return eachRow(tx, table.Tokens, "", func(hash string, t Token) {
+	return eachRow(tx, TokensTable, "", func(hash string, t Token) {
 		if t.Revoked || !l.now.Before(t.Expires) || slices.Contains(s.Tokens, t.ID) {
 			return
 		}
 		t.Revoked = true
-		l.add("token", t.User, t.ID, t.Label, t.Created, func(tx domain.Tx) error { return tx.Put(table.Tokens, domain.NodeOwner, hash, t) })
+		l.add("token", t.User, t.ID, t.Label, t.Created, func(tx domain.Tx) error { return TokensTable.Put(tx, domain.NodeOwner, hash, t) })
 	})
 }
 
 func (l *entranceList) addGrants(tx domain.Tx) error {
-	return eachRow(tx, table.Grants, "", func(id string, g Grant) {
+	return eachRow(tx, GrantsTable, "", func(id string, g Grant) {
 		if !g.Ended.IsZero() || !l.now.Before(g.Until) {
 			return
 		}
 		g.Ended, g.EndedBy = l.now, l.by.User
-		l.add("grant", g.User, g.ID, string(g.Group), g.From, func(tx domain.Tx) error { return tx.Put(table.Grants, domain.NodeOwner, id, g) })
+		l.add("grant", g.User, g.ID, string(g.Group), g.From, func(tx domain.Tx) error { return GrantsTable.Put(tx, domain.NodeOwner, id, g) })
 	})
 }
 
@@ -213,7 +213,7 @@ func (l *entranceList) addTeams(tx domain.Tx) error {
 			return nil
 		}
 	}
-	err := tx.All(table.Teams, func(owner, _ string, decode func(any) error) (bool, error) {
+	err := TeamsTable.ScanAll(tx, func(owner, _ string, decode func(*TeamMember) error) (bool, error) {
 		var m TeamMember
 		c, err := domain.CaseOf(tx, domain.CaseID(owner))
 		switch err = cmp.Or(err, decode(&m)); {

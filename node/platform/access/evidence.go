@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // retestAfterDays leaves a month to confirm the new test message before the last one is a year old.
@@ -50,7 +49,7 @@ func (a *Accounts) noteArrival(row *account, ways AlertWays) {
 // HasHead reports whether a head of the balai can sign in, and whether one could before. It is for the node itself.
 func (a *Accounts) HasHead() (has, had bool, err error) {
 	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, headID, &had); err != nil {
+		if _, err := headRow.Get(tx, &had); err != nil {
 			return err
 		}
 		return eachAccount(tx, func(row account) bool {
@@ -69,7 +68,7 @@ func (a *Accounts) HasHead() (has, had bool, err error) {
 func (a *Accounts) FirstTokenEnd() (first time.Time, err error) {
 	now := a.clock()
 	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
-		return eachRow(tx, table.Tokens, "", func(_ string, t Token) {
+		return eachRow(tx, TokensTable, "", func(_ string, t Token) {
 			inUse := !t.Revoked && t.Expires.After(now) && t.Used.After(now.AddDate(0, 0, -7))
 			if inUse && t.Expires.After(t.Created.AddDate(0, 0, 29)) && (first.IsZero() || t.Expires.Before(first)) {
 				first = t.Expires

@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/staffing"
 )
 
-const firstCodeID = "first code"
+var firstCodeRow = stored.Setting[firstCode]{ID: "first code"}
 
 // firstCodeFor is how long a first code is good.
 const firstCodeFor = 24 * time.Hour
@@ -34,7 +35,7 @@ func (a *Accounts) FirstCode(ctx context.Context) (string, error) {
 			return err
 		}
 		row := firstCode{Hash: hashOf(foldCode(code)), Made: a.clock().UTC()}
-		return tx.Put(table.Settings, domain.NodeOwner, firstCodeID, row)
+		return firstCodeRow.Put(tx, row)
 	})
 	if err != nil {
 		return "", fmt.Errorf("first code: %w", err)
@@ -55,7 +56,7 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 	if err := domain.JoinFieldErrors(faults...); err != nil {
 		return domain.User{}, err
 	}
-	if err := a.countTry(counter{key: firstCodeID}); err != nil {
+	if err := a.countTry(counter{key: firstCodeRow.ID}); err != nil {
 		return domain.User{}, err
 	}
 	if err := a.guard.ViewImpersonal(func(tx domain.Tx) error { return a.firstFits(tx, code) }); err != nil {
@@ -69,7 +70,7 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 		if err := a.firstFits(tx, code); err != nil { // someone may have been faster
 			return err
 		}
-		if err := tx.Delete(table.Settings, domain.NodeOwner, firstCodeID); err != nil {
+		if err := firstCodeRow.Delete(tx); err != nil {
 			return err
 		}
 		if err := a.noteIfNewBalai(tx); err != nil {
@@ -83,14 +84,14 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 	if err != nil {
 		return domain.User{}, a.guard.Deny(ctx, domain.AuditEntry{Act: "claim first account"}, err)
 	}
-	a.throttle.good(firstCodeID, "")
+	a.throttle.good(firstCodeRow.ID, "")
 	return row.User, nil
 }
 
 // firstFits returns nil if code may make the first account now.
 func (a *Accounts) firstFits(tx domain.Tx, code string) error {
 	var row firstCode
-	found, err := tx.Get(table.Settings, domain.NodeOwner, firstCodeID, &row)
+	found, err := firstCodeRow.Get(tx, &row)
 	if err != nil {
 		return fmt.Errorf("first code: %w", err)
 	}

@@ -23,7 +23,7 @@ func (g Grant) End() time.Time {
 
 // GrantsOf reads all grants of an account, or of all accounts for "", except those whose end was heard from a backup peer.
 func GrantsOf(tx domain.Tx, user domain.UserID) ([]Grant, error) {
-	all, err := stored.WithPrefix[Grant](tx, table.Grants, domain.NodeOwner, string(user))
+	all, err := GrantsTable.WithPrefix(tx, domain.NodeOwner, string(user))
 	isEnding := func(g Grant) bool { return g.Ended.IsZero() && revocation.IsEnding(tx, table.Grants, grantRow(g)) }
 	return slices.DeleteFunc(all, isEnding), err
 }
@@ -82,7 +82,7 @@ func (a *Accounts) RenewGrants(ctx context.Context, by domain.Actor, in GrantRen
 		renewed = nil
 		for _, old := range chosen {
 			g := in.applyTo(old, by.User, now)
-			if err := putRow(r, table.Grants, grantRow(g), g); err != nil {
+			if err := GrantsTable.Put(r, domain.NodeOwner, grantRow(g), g); err != nil {
 				return err
 			}
 			line := r.Line

@@ -28,6 +28,8 @@ type Grant struct {
 	LetEnd    bool          `json:"letEnd,omitempty" doc:"The head has decided not to renew it"`
 }
 
+var GrantsTable = stored.Table[Grant]{Name: table.Grants}
+
 // Holds reports whether g lets its account see the group at that time.
 func (g Grant) Holds(at time.Time) bool {
 	return g.Ended.IsZero() && !at.Before(g.From) && at.Before(g.Until)
@@ -96,7 +98,7 @@ func (a *Accounts) actorAt(tx domain.Tx, row account, via string) (domain.Actor,
 
 // GroupsGranted returns the secrecy groups that a user may see at a time.
 func GroupsGranted(tx domain.Tx, user domain.UserID, at time.Time) (groups []domain.ConfidentialityGroup, err error) {
-	err = eachRow(tx, table.Grants, string(user), func(_ string, g Grant) {
+	err = eachRow(tx, GrantsTable, string(user), func(_ string, g Grant) {
 		if g.Holds(at) && !slices.Contains(groups, g.Group) && !revocation.IsEnding(tx, table.Grants, grantRow(g)) {
 			groups = append(groups, g.Group)
 		}
@@ -126,7 +128,7 @@ func (a *Accounts) Grant(ctx context.Context, by domain.Actor, in NewGrant) (Gra
 			return domain.JoinFieldErrors(domain.FieldError{Field: "user", Words: "an IT admin never sees a case"})
 		}
 		r.Line.Why = "account " + string(g.User)
-		return putRow(r, table.Grants, grantRow(g), g)
+		return GrantsTable.Put(r, domain.NodeOwner, grantRow(g), g)
 	})
 	return stored.ZeroOnError(g, err)
 }
@@ -137,7 +139,7 @@ func (a *Accounts) EndGrant(ctx context.Context, by domain.Actor, id string) err
 	by.StepUp = true
 	return a.write(ctx, by, a.right(domain.GrantSecrecy), "end grant", func(r *domain.GuardedTx) error {
 		var g Grant
-		err := eachRow(r, table.Grants, "", func(_ string, one Grant) {
+		err := eachRow(r, GrantsTable, "", func(_ string, one Grant) {
 			if one.ID == id {
 				g = one
 			}
@@ -152,7 +154,7 @@ func (a *Accounts) EndGrant(ctx context.Context, by domain.Actor, id string) err
 		}
 		g.Ended, g.EndedBy = a.clock().UTC(), by.User
 		r.Line.Why = "account " + string(g.User)
-		return putRow(r, table.Grants, grantRow(g), g)
+		return GrantsTable.Put(r, domain.NodeOwner, grantRow(g), g)
 	})
 }
 
@@ -161,7 +163,7 @@ func (a *Accounts) EndGrant(ctx context.Context, by domain.Actor, id string) err
 func (a *Accounts) Grants(ctx context.Context, by domain.Actor) ([]Grant, error) {
 	var list []Grant
 	err := a.guardBy(a.right(domain.Oversee)).Read(ctx, by, "read grants", "", func(r *domain.GuardedTx) (err error) {
-		list, err = stored.Rows[Grant](r, table.Grants, domain.NodeOwner)
+		list, err = GrantsTable.Rows(r, domain.NodeOwner)
 		return err
 	})
 	slices.SortFunc(list, func(x, y Grant) int { return y.From.Compare(x.From) })

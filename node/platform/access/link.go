@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/staffing"
 )
 
@@ -84,13 +84,13 @@ type link struct {
 	Password string `json:"password,omitempty"` // as hashed.String
 }
 
-const linksID = "account links"
+var linksRow = stored.Setting[[]link]{ID: "account links"}
 
 // deadLink does not reveal which of its three reasons applies.
 const deadLink = "this link is wrong, too old, or was used; ask for a new one"
 
 func readLinks(tx domain.Tx, now time.Time) (all []link, err error) {
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, linksID, &all); err != nil {
+	if _, err := linksRow.Get(tx, &all); err != nil {
 		return nil, fmt.Errorf("account links: %w", err)
 	}
 	return slices.DeleteFunc(all, func(l link) bool { return !now.Before(l.Until) }), nil
@@ -117,7 +117,7 @@ func replaceLink(tx domain.Tx, now time.Time, l link) error {
 }
 
 func writeLinks(tx domain.Tx, all []link) error {
-	return putRow(tx, table.Settings, linksID, all[max(0, len(all)-maxLinks):])
+	return linksRow.Put(tx, all[max(0, len(all)-maxLinks):])
 }
 
 // FirstLink returns a link that makes the first account, for whoever sits at the

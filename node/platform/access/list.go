@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
-	"serasi/node/domain/data/table"
 )
 
 // A Filter picks lines of the trail. Its zero value picks all.
@@ -220,7 +219,7 @@ func (r *trailPage) visible(tx domain.Tx, id domain.CaseID) (bool, error) {
 	var c *domain.Case
 	if id != "" {
 		var row domain.Case
-		found, err := tx.Get(table.Cases, string(id), string(id), &row)
+		found, err := domain.CasesTable.Get(tx, id, id, &row)
 		if err != nil {
 			return false, fmt.Errorf("case of an audit line: %w", err)
 		}

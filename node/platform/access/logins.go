@@ -99,7 +99,7 @@ func (a *Accounts) keepOwnSession(tx domain.Tx, by domain.Actor, row account) er
 	for _, k := range live {
 		if k.loginID() == by.Session {
 			k.session.Era = row.Era
-			return tx.Put(table.Sessions, domain.NodeOwner, k.hash, k.session)
+			return sessionsTable.Put(tx, domain.NodeOwner, k.hash, k.session)
 		}
 	}
 	return nil

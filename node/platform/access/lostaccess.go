@@ -34,6 +34,8 @@ type LostAccess struct {
 	Says string `json:"says,omitempty"`
 }
 
+var lostAccessTable = stored.Table[LostAccess]{Name: table.LostAccess}
+
 func rowOfLead(c domain.Case) string { return lostByLead + string(c.Lead) }
 func rowOfUnit(c domain.Case) string { return lostByUnit + hashOfUnit(c.Unit) }
 
@@ -45,20 +47,20 @@ func isGroupChange(e revocation.Effect) bool {
 // ReadLostAccess is the Read of the rule with LostAccessTopic.
 func ReadLostAccess(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
 	var row LostAccess
-	known, err = tx.Get(table.LostAccess, e.Owner, e.ID, &row)
+	known, err = lostAccessTable.Get(tx, e.Owner, e.ID, &row)
 	return row.Says, known, err
 }
 
 // setLostAccess writes a row unless it says that already. It makes no row only to give access back.
 func setLostAccess(tx domain.Tx, id domain.CaseID, row, says string) error {
-	was, err := stored.Row[LostAccess](tx, table.LostAccess, id, row)
+	was, err := lostAccessTable.Row(tx, id, row)
 	if err != nil {
 		return err
 	}
 	if was.Says == says {
 		return nil
 	}
-	return tx.Put(table.LostAccess, string(id), row, LostAccess{Says: says})
+	return lostAccessTable.Put(tx, id, row, LostAccess{Says: says})
 }
 
 // NoteLostAccess records who loses a stored case by a change, and who gets it back. by is empty for the node.
@@ -119,7 +121,7 @@ func noteNewGroups(tx domain.Tx, was, now domain.Case) error {
 		return nil
 	}
 	var row LostAccess
-	hasLeftBefore, err := tx.Get(table.LostAccess, string(now.ID), lostByGroup, &row)
+	hasLeftBefore, err := lostAccessTable.Get(tx, now.ID, lostByGroup, &row)
 	switch {
 	case err != nil:
 		return err
@@ -130,7 +132,7 @@ func noteNewGroups(tx domain.Tx, was, now domain.Case) error {
 	case !now.NeedsGrant():
 		row.Says = ""
 	}
-	return tx.Put(table.LostAccess, string(now.ID), lostByGroup, row)
+	return lostAccessTable.Put(tx, now.ID, lostByGroup, row)
 }
 
 // RepeatLostAccess carries out a revocation of table.LostAccess. save stores the case with another lead or unit.
@@ -186,7 +188,7 @@ func withoutLostAccess(tx domain.Tx, by domain.Actor, c *domain.Case, pending re
 			return p.Subject() == revocation.CaseSubject(LostAccessTopic, c.ID, row)
 		})
 	}
-	opener, err := stored.Row[LostAccess](tx, table.LostAccess, c.ID, lostByOpener)
+	opener, err := lostAccessTable.Row(tx, c.ID, lostByOpener)
 	if err != nil {
 		return c, err
 	}

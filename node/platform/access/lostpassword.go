@@ -66,7 +66,7 @@ func (a *Accounts) PasswordRules() revocation.Rules {
 
 // readPassword says nothing of the password with which an account was made, because that has replaced none.
 func readPassword(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
-	row, err := stored.Row[account](tx, e.Table, e.Owner, e.ID)
+	row, err := stored.As[account](e.Table).Row(tx, e.Owner, e.ID)
 	if err != nil {
 		return "", false, err
 	}

@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // ViaMetrics is the Via of an actor whose token has the scope metrics. No action has that scope, so the access
@@ -59,7 +58,7 @@ func (s *scrapers) load(tx domain.Tx) error {
 	if s.isLoaded.Load() {
 		return nil
 	}
-	err := eachRow(tx, table.Tokens, "", func(_ string, t Token) {
+	err := eachRow(tx, TokensTable, "", func(_ string, t Token) {
 		if t.Scrapes {
 			s.count(t.ID, readsOfAScraper)
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -67,6 +68,8 @@ type Notice struct {
 	Day     domain.Day     `json:"day,omitempty"`     // that was closed
 }
 
+var NoticesTable = stored.Table[Notice]{Name: table.Notices}
+
 // maxNotices is how many of one account are kept; the oldest go.
 const maxNotices = 200
 
@@ -83,20 +86,20 @@ func (a *Accounts) Tell(tx domain.Tx, n Notice, to ...domain.UserID) error {
 				return err
 			}
 		}
-		if err := tx.Put(table.Notices, domain.NodeOwner, noticeRow(n), n); err != nil {
+		if err := NoticesTable.Put(tx, domain.NodeOwner, noticeRow(n), n); err != nil {
 			return fmt.Errorf("notice: %w", err)
 		}
 	}
 	return nil
 }
 
-// oldCopyID is the row of Settings with the time of the damage that NoticeOldCopy has told of.
-const oldCopyID = "told of old copy"
+// oldCopyRow is the row of Settings with the time of the damage that NoticeOldCopy has told of.
+var oldCopyRow = stored.Setting[time.Time]{ID: "told of old copy"}
 
 // TellOfOldCopy gives NoticeOldCopy to those who answer for privacy, once for the damage that began at since.
 func TellOfOldCopy(tx domain.Tx, a *Accounts, since time.Time) error {
 	var told time.Time
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, oldCopyID, &told); err != nil || told.Equal(since) {
+	if _, err := oldCopyRow.Get(tx, &told); err != nil || told.Equal(since) {
 		return err
 	}
 	to, err := activeAccounts(tx, account.answersForPrivacy)
@@ -106,7 +109,7 @@ func TellOfOldCopy(tx domain.Tx, a *Accounts, since time.Time) error {
 	if err := a.Tell(tx, Notice{Kind: NoticeOldCopy}, to...); err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, oldCopyID, since)
+	return oldCopyRow.Put(tx, since)
 }
 
 // onceADay lets n replace that day's notice about the same case, so that five searches for a name
@@ -114,7 +117,7 @@ func TellOfOldCopy(tx domain.Tx, a *Accounts, since time.Time) error {
 func onceADay(tx domain.Tx, n *Notice) error {
 	n.ID = fmt.Sprintf("%012x%.20s", n.At.Truncate(24*time.Hour).UnixMilli(), string(n.Case))
 	var before Notice
-	if _, err := tx.Get(table.Notices, domain.NodeOwner, noticeRow(*n), &before); err != nil {
+	if _, err := NoticesTable.Get(tx, domain.NodeOwner, noticeRow(*n), &before); err != nil {
 		return fmt.Errorf("notice: %w", err)
 	}
 	n.About = cmp.Or(n.About, before.About)
@@ -218,7 +221,7 @@ func (a *Accounts) Notices(_ context.Context, by domain.Actor) (list []Notice, e
 		return nil, domain.Unknown.Because("sign in first")
 	}
 	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
-		return eachRow(tx, table.Notices, string(by.User), func(_ string, n Notice) { list = append(list, n) })
+		return eachRow(tx, NoticesTable, string(by.User), func(_ string, n Notice) { list = append(list, n) })
 	})
 	slices.Reverse(list)
 	return list[:min(len(list), maxNotices)], err

@@ -12,10 +12,10 @@ import (
 
 // Oversee returns the rows of all cases in one table. prepare must take the words out of a row if ConfidentialityHides its case.
 func Oversee[T any](
-	ctx context.Context, g domain.Guard, by domain.Actor, what string, t table.Name, prepare func(domain.Tx, domain.Case, *T) error,
+	ctx context.Context, g domain.Guard, by domain.Actor, what string, t stored.Table[T], prepare func(domain.Tx, domain.Case, *T) error,
 ) (list []T, err error) {
 	err = g.Read(ctx, by, domain.Oversee, what, func(r *domain.GuardedTx) error {
-		ids, err := CasesIn(r, t)
+		ids, err := CasesIn(r, t.Name)
 		if err != nil {
 			return err
 		}
@@ -23,7 +23,7 @@ func Oversee[T any](
 			c, ok, err := r.Listed(domain.Oversee, id)
 			var rows []T
 			if ok {
-				rows, err = stored.Rows[T](r, t, id)
+				rows, err = t.Rows(r, id)
 			}
 			if err != nil {
 				return err
@@ -43,7 +43,7 @@ func Oversee[T any](
 
 // CasesIn returns which cases have a row in t, so that a short list does not open every case.
 func CasesIn(tx domain.Tx, t table.Name) (ids []domain.CaseID, err error) {
-	err = domain.UnguardedTx(tx).All(t, func(owner, _ string, _ func(any) error) (bool, error) {
+	err = stored.AllIDs(domain.UnguardedTx(tx), t, func(owner, _ string) (bool, error) {
 		ids = append(ids, domain.CaseID(owner))
 		return true, nil
 	})

@@ -52,7 +52,7 @@ func (p *PartnerAccounts) Add(tx domain.Tx, in NewUser) (domain.User, error) {
 
 // All returns the accounts of all partners.
 func (p *PartnerAccounts) All(tx domain.Tx) ([]domain.User, error) {
-	return stored.Rows[domain.User](partnerTx{tx}, table.Users, domain.NodeOwner)
+	return domain.UsersTable.Rows(partnerTx{tx}, domain.NodeOwner)
 }
 
 // Change edits an account, and ends its sessions and its link.
@@ -109,7 +109,7 @@ func asPartner(f func(domain.Tx) error) func(domain.Tx) error {
 type partnerTx struct{ tx domain.Tx }
 
 func partnerTable(t table.Name, id string) table.Name {
-	if t == table.Audit || t == table.Settings && id == trailHeadID {
+	if t == table.Audit || t == table.Settings && id == trailHeadRow.ID {
 		return t
 	}
 	return table.OfPartners + t

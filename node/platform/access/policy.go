@@ -6,17 +6,17 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/staffing"
 )
 
-const policyID = "second factor"
+var policyRow = stored.Setting[FactorPolicy]{ID: "second factor"}
 
 // policyAt returns the roles that must have a second factor to use the node:
 // what the balai has set, else what the node was started with.
 func (a *Accounts) policyAt(tx domain.Tx) ([]domain.Role, error) {
 	var p FactorPolicy
-	found, err := tx.Get(table.Settings, domain.NodeOwner, policyID, &p)
+	found, err := policyRow.Get(tx, &p)
 	if err != nil {
 		return nil, fmt.Errorf("second factor: %w", err)
 	}
@@ -72,6 +72,6 @@ func (a *Accounts) SetFactorPolicy(ctx context.Context, by domain.Actor, p Facto
 		if !by.StepUp {
 			return errStepUp
 		}
-		return putRow(r, table.Settings, policyID, p)
+		return policyRow.Put(r, p)
 	})
 }

@@ -173,7 +173,7 @@ func TestAReplacedServerListsItsWritesAndTakesNoMore(t *testing.T) {
 		domain.AuditEntry{Case: wardCase, Act: string(domain.WriteCase), Outcome: domain.Denied},
 		domain.AuditEntry{Case: wardCase, Act: string(domain.ReadCase), Outcome: domain.Done},
 	)
-	o.putRow(table.Settings, domain.NodeOwner, access.ReplacementRow, access.Replacement{At: o.clock.now()})
+	o.putRow(table.Settings, domain.NodeOwner, access.ReplacementRow.ID, access.Replacement{At: o.clock.now()})
 	lead := o.signIn("budi", goodPassword)
 	wants(t, "reading", o.may(lead, domain.ReadCase), "")
 	wants(t, "writing", o.may(lead, domain.WriteCase), domain.Forbidden)
@@ -184,7 +184,7 @@ func TestAReplacedServerListsItsWritesAndTakesNoMore(t *testing.T) {
 
 func TestNoErasureIsRepeatedOnADamagedSuspension(t *testing.T) {
 	o := newOffice(t)
-	o.putRow(table.Settings, domain.NodeOwner, access.SuspensionRow, "damaged")
+	o.putRow(table.Settings, domain.NodeOwner, access.SuspensionRow.ID, "damaged")
 	erasure := revocation.Effect{Table: table.Erasures, ID: "e1", Says: `{"cases":["` + string(wardCase) + `"]}`}
 	if err := o.Repeat(t.Context(), erasure, new(hider)); err == nil || len(o.shredded) > 0 {
 		t.Errorf("erased %v: %v", o.shredded, err)

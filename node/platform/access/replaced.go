@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // ReplacementRow is the row of Settings that holds a Replacement.
-const ReplacementRow = "replaced"
+var ReplacementRow = stored.Setting[Replacement]{ID: "replaced"}
 
 // A Replacement records that the balai was restored on another machine.
 type Replacement struct {
@@ -34,7 +34,7 @@ var endsWithReplacement = map[domain.Action]bool{
 // replacementOf returns nil unless this machine was replaced.
 func replacementOf(tx domain.Tx) (*Replacement, error) {
 	var r Replacement
-	if found, err := tx.Get(table.Settings, domain.NodeOwner, ReplacementRow, &r); !found || err != nil {
+	if found, err := ReplacementRow.Get(tx, &r); !found || err != nil {
 		return nil, err
 	}
 	return &r, nil

@@ -6,7 +6,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
 
@@ -14,7 +13,7 @@ import (
 // its ledger. Both may report the same revert, and one that people have dealt with. Each suspends access only once.
 
 // revertedLedgerRow is the row of Settings with the Raft id whose revert was noticed last.
-const revertedLedgerRow = "reverted ledger"
+var revertedLedgerRow = stored.Setting[string]{ID: "reverted ledger"}
 
 // SuspendBehind suspends access at a node that lacks the work of some time, unless access was suspended after that time.
 func (t AuditTrail) SuspendBehind(tx domain.Tx, missing restorestate.Gap) error {
@@ -32,14 +31,14 @@ func (t AuditTrail) SuspendBehind(tx domain.Tx, missing restorestate.Gap) error 
 // SuspendRevertedLedger suspends access at a node whose ledger with a Raft id was found reverted. lastEvent is the time
 // of that ledger. A reverted node follows no leader, so a suspension after that time came after the revert too.
 func (t AuditTrail) SuspendRevertedLedger(tx domain.Tx, raftID string, lastEvent time.Time) error {
-	noticed, err := stored.Row[string](tx, table.Settings, domain.NodeOwner, revertedLedgerRow)
+	noticed, err := revertedLedgerRow.Value(tx)
 	if err != nil {
 		return err
 	}
 	if noticed == raftID {
 		return nil
 	}
-	if err := putRow(tx, table.Settings, revertedLedgerRow, raftID); err != nil {
+	if err := revertedLedgerRow.Put(tx, raftID); err != nil {
 		return err
 	}
 	isDue, err := t.isSuspensionDue(tx, lastEvent)

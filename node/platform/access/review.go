@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // ReviewPage is the page that a link of the review opens. Its code stands behind the #, as in an AccountLink.
@@ -236,7 +235,7 @@ func (a *Accounts) ConfirmReview(ctx context.Context, by domain.Actor, in Review
 				return err
 			}
 			r.Line.Act = "resume access"
-			return r.Delete(table.Settings, domain.NodeOwner, SuspensionRow)
+			return SuspensionRow.Delete(r)
 		}
 		s.First = reviewer{User: by.User, At: a.clock().UTC()}
 		if err := s.put(r); err != nil {

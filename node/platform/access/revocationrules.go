@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
@@ -85,7 +84,7 @@ func hideAgain(tx domain.Tx, id domain.CaseID, groups int, cases CaseRevocations
 		return err
 	}
 	c.LostGroups = groups
-	return tx.Put(table.Cases, string(id), string(id), c)
+	return domain.CasesTable.Put(tx, id, id, c)
 }
 
 func (a *Accounts) repeatEnd(tx domain.Tx, n revocation.Effect) (err error) {
@@ -93,21 +92,21 @@ func (a *Accounts) repeatEnd(tx domain.Tx, n revocation.Effect) (err error) {
 	switch n.Table {
 	case table.Tokens:
 		var t Token
-		if t, err = stored.Need[Token](tx, n.Table, domain.NodeOwner, n.ID, missing); err == nil {
+		if t, err = TokensTable.Need(tx, domain.NodeOwner, n.ID, missing); err == nil {
 			t.Revoked, what = true, "token:"+t.ID
-			err = putRow(tx, n.Table, n.ID, t)
+			err = TokensTable.Put(tx, domain.NodeOwner, n.ID, t)
 		}
 	case table.AppTokens:
-		what, err = "app-token:"+n.ID[:min(len(n.ID), 16)], tx.Put(n.Table, domain.NodeOwner, n.ID, "")
+		what, err = "app-token:"+n.ID[:min(len(n.ID), 16)], AppTokensTable.Put(tx, domain.NodeOwner, n.ID, "")
 	case table.Grants:
 		var g Grant
-		if g, err = stored.Need[Grant](tx, n.Table, domain.NodeOwner, n.ID, missing); err == nil {
+		if g, err = GrantsTable.Need(tx, domain.NodeOwner, n.ID, missing); err == nil {
 			g.Ended, what = now, "grant:"+g.ID
-			err = putRow(tx, n.Table, n.ID, g)
+			err = GrantsTable.Put(tx, domain.NodeOwner, n.ID, g)
 		}
 	case table.Assignments:
 		var s StaffAssignment
-		if s, err = stored.Need[StaffAssignment](tx, n.Table, domain.NodeOwner, n.ID, missing); err == nil {
+		if s, err = AssignmentsTable.Need(tx, domain.NodeOwner, n.ID, missing); err == nil {
 			what, err = "assignment:"+s.ID, s.remove(tx)
 		}
 	case table.Users:

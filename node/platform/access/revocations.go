@@ -15,8 +15,8 @@ import (
 func RevocationRules(apply func(context.Context, revocation.Effect) error) revocation.Rules {
 	return revocation.Rules{
 		{Table: table.Consents, Apply: apply, Read: readWithdrawal},
-		{Table: table.Tokens, Apply: apply, Read: endedIf(func(t Token) bool { return t.Revoked })},
-		{Table: table.Grants, Apply: apply, Read: endedIf(func(g Grant) bool { return !g.Ended.IsZero() })},
+		{Table: table.Tokens, Apply: apply, Read: endedIf(TokensTable, func(t Token) bool { return t.Revoked })},
+		{Table: table.Grants, Apply: apply, Read: endedIf(GrantsTable, func(g Grant) bool { return !g.Ended.IsZero() })},
 		{Table: table.AppTokens, Apply: apply, Read: readAppToken},
 		{Table: table.Users, Apply: apply, Read: readAccountEnd},
 		{Table: table.PartnerUsers, Apply: apply, Read: readAccountEnd},
@@ -27,9 +27,9 @@ func RevocationRules(apply func(context.Context, revocation.Effect) error) revoc
 }
 
 // endedIf reads rows whose end is final.
-func endedIf[T any](hasEnded func(T) bool) func(domain.Tx, revocation.Effect) (string, bool, error) {
+func endedIf[T any](t stored.Table[T], hasEnded func(T) bool) func(domain.Tx, revocation.Effect) (string, bool, error) {
 	return func(tx domain.Tx, e revocation.Effect) (string, bool, error) {
-		row, err := stored.Row[T](tx, e.Table, e.Owner, e.ID)
+		row, err := t.Row(tx, e.Owner, e.ID)
 		if err != nil || !hasEnded(row) {
 			return "", false, err
 		}
@@ -39,7 +39,7 @@ func endedIf[T any](hasEnded func(T) bool) func(domain.Tx, revocation.Effect) (s
 
 // readWithdrawal says nothing of a consent in error, which its retraction ends again. Release 0.7 listed it as withdrawn.
 func readWithdrawal(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
-	c, err := stored.Row[domain.Consent](tx, e.Table, e.Owner, e.ID)
+	c, err := domain.ConsentsTable.Row(tx, e.Owner, e.ID)
 	if err != nil || c.Withdrawn.IsZero() {
 		return "", false, err
 	}
@@ -49,9 +49,12 @@ func readWithdrawal(tx domain.Tx, e revocation.Effect) (says string, known bool,
 	return revocation.Ended, true, nil
 }
 
+// AppTokensTable gives the program of a partner by the hash of its token. The row is empty once the token is revoked.
+var AppTokensTable = stored.Table[string]{Name: table.AppTokens}
+
 // readAppToken counts a missing row as ended too, because the review after a restore deletes it.
 func readAppToken(tx domain.Tx, e revocation.Effect) (string, bool, error) {
-	opens, err := stored.Row[string](tx, e.Table, e.Owner, e.ID)
+	opens, err := AppTokensTable.Row(tx, e.Owner, e.ID)
 	if opens != "" {
 		return "", true, err
 	}
@@ -61,7 +64,7 @@ func readAppToken(tx domain.Tx, e revocation.Effect) (string, bool, error) {
 // readAccountEnd gives the era of an open account, since a new era ends its sessions.
 func readAccountEnd(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
 	var row account
-	known, err = tx.Get(e.Table, e.Owner, e.ID, &row)
+	known, err = stored.As[account](e.Table).Get(tx, e.Owner, e.ID, &row)
 	switch {
 	case row.Disabled:
 		says = revocation.Ended
@@ -74,7 +77,7 @@ func readAccountEnd(tx domain.Tx, e revocation.Effect) (says string, known bool,
 // readConfidentiality gives the number of the case's groups, and never their names.
 func readConfidentiality(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
 	var c domain.Case
-	known, err = tx.Get(table.Cases, e.Owner, e.Owner, &c)
+	known, err = domain.CasesTable.Get(tx, e.Owner, e.Owner, &c)
 	if c.NeedsGrant() {
 		says = strconv.Itoa(len(c.Groups()))
 	}
@@ -82,10 +85,10 @@ func readConfidentiality(tx domain.Tx, e revocation.Effect) (says string, known 
 }
 
 func readTeamEnd(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
-	if known, err := tx.Get(table.Cases, e.Owner, e.Owner, new(struct{})); !known || err != nil {
+	if known, err := stored.Has(tx, table.Cases, e.Owner, e.Owner); !known || err != nil {
 		return "", false, err
 	}
-	isMember, err := tx.Get(table.Teams, e.Owner, e.ID, new(struct{}))
+	isMember, err := stored.Has(tx, table.Teams, e.Owner, e.ID)
 	if !isMember {
 		says = revocation.Ended
 	}

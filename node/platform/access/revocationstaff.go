@@ -34,7 +34,7 @@ func (a *Accounts) StaffRules() revocation.Rules {
 	return revocation.Rules{
 		{Table: table.Users, Topic: rolesTopic, Read: readRoles, Apply: a.inTransaction(a.revokeRoles)},
 		{Table: table.PartnerUsers, Topic: partnerRolesTopic, Read: readRoles, Apply: a.inTransaction(a.revokePartnerRoles)},
-		{Table: table.Settings, Topic: dutyTopic, OnlyRow: dutyRow, Read: readDuty, Apply: a.inTransaction(a.revokeDuty)},
+		{Table: table.Settings, Topic: dutyTopic, OnlyRow: dutyRow.ID, Read: readDuty, Apply: a.inTransaction(a.revokeDuty)},
 		{Table: table.Teams, Topic: teamPlaceTopic, OfCase: true, Read: readTeamPlace, Apply: a.inTransaction(a.narrowTeamPlace)},
 	}
 }
@@ -75,7 +75,7 @@ func hashOfUnit(unit string) string { return hashOf("unit " + unit)[:16] }
 
 // readRoles says nothing of an account that was never changed.
 func readRoles(tx domain.Tx, e revocation.Effect) (says string, known bool, _ error) {
-	row, err := stored.Row[domain.User](tx, e.Table, e.Owner, e.ID)
+	row, err := stored.As[domain.User](e.Table).Row(tx, e.Owner, e.ID)
 	if row.Version <= 1 {
 		return "", false, err
 	}
@@ -160,7 +160,7 @@ func (a *Accounts) revokeRoles(tx domain.Tx, e revocation.Effect) error {
 		return nil
 	}
 	if slices.Contains(row.Roles, domain.Head) { // or one person alone could do what takes two
-		if err := putRow(tx, table.Settings, headID, true); err != nil {
+		if err := headRow.Put(tx, true); err != nil {
 			return err
 		}
 	}
@@ -178,7 +178,7 @@ func (a *Accounts) revokeRoles(tx domain.Tx, e revocation.Effect) error {
 // but not to the supervisor whom that worker has become.
 func (a *Accounts) leaveFullTeamPlaces(tx domain.Tx, user domain.UserID) error {
 	var cases []domain.CaseID
-	err := tx.All(table.Teams, func(owner, id string, decode func(any) error) (bool, error) {
+	err := TeamsTable.ScanAll(tx, func(owner, id string, decode func(*TeamMember) error) (bool, error) {
 		if id != string(user) {
 			return true, nil
 		}
@@ -246,7 +246,7 @@ func (a *Accounts) revokePartnerRoles(tx domain.Tx, e revocation.Effect) error {
 // readDuty lists who is on duty, as JSON.
 func readDuty(tx domain.Tx, _ revocation.Effect) (says string, known bool, _ error) {
 	var d Duty
-	known, err := tx.Get(table.Settings, domain.NodeOwner, dutyRow, &d)
+	known, err := dutyRow.Get(tx, &d)
 	if !known {
 		return "", false, err
 	}
@@ -270,7 +270,7 @@ func (a *Accounts) revokeDuty(tx domain.Tx, e revocation.Effect) error {
 	if err := d.Put(tx); err != nil {
 		return err
 	}
-	return a.recordRepetition(tx, dutyRow)
+	return a.recordRepetition(tx, dutyRow.ID)
 }
 
 // isOnDuty leaves out somebody whose end of duty was heard, and is not carried out yet.
@@ -279,7 +279,7 @@ func isOnDuty(tx domain.Tx, user domain.UserID) (bool, error) {
 	if !slices.Contains(d.Users, user) {
 		return false, err
 	}
-	says, err := revocation.PendingOf(tx, revocation.Subject(dutyTopic, dutyRow))
+	says, err := revocation.PendingOf(tx, revocation.Subject(dutyTopic, dutyRow.ID))
 	return says == "" || strings.Contains(says, string(user)), err
 }
 
@@ -297,7 +297,7 @@ func readTeamPlace(tx domain.Tx, e revocation.Effect) (says string, known bool, 
 	if !isMember {
 		return "", false, err
 	}
-	earlier, err := stored.WithPrefix[TeamMember](tx, table.PastTeams, e.Owner, e.ID+" ")
+	earlier, err := PastTeamsTable.WithPrefix(tx, e.Owner, e.ID+" ")
 	if len(earlier) == 0 {
 		return "", false, err
 	}
@@ -344,7 +344,7 @@ func (a *Accounts) narrowTeamPlace(tx domain.Tx, e revocation.Effect) error {
 	case next == was:
 		return nil
 	default:
-		err = tx.Put(table.Teams, e.Owner, e.ID, next)
+		err = TeamsTable.Put(tx, e.Owner, e.ID, next)
 	}
 	if err != nil {
 		return err

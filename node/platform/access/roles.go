@@ -20,4 +20,7 @@ const (
 	ChooseKeepers       domain.Action = "choose keepers"        // the balai that keep a copy of this one
 	RunTraining         domain.Action = "run training"          // switch the training mode, and reset it
 	Watch               domain.Action = "watch"                 // read how the nodes of all balai are, and be told of it
+	WatchHandoffs       domain.Action = "watch handoffs"        // each open handoff between any two balai, and exact counts
+	CountHandoffs       domain.Action = "count handoffs"        // their sums; without WatchHandoffs, only in bands
+	ReadDirectory       domain.Action = "read directory"        // what each balai offers, and its free places
 )

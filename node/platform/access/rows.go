@@ -5,17 +5,11 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
-// putRow writes a row of the node.
-func putRow(tx domain.Tx, t table.Name, id string, row any) error {
-	return tx.Put(t, domain.NodeOwner, id, row)
-}
-
 // eachRow calls f for the rows of the node whose ids begin with prefix, in order of id.
-func eachRow[T any](tx domain.Tx, t table.Name, prefix string, f func(id string, row T)) error {
-	return stored.Each(tx, t, domain.NodeOwner, prefix, func(id string, row T) error {
+func eachRow[T any](tx domain.Tx, t stored.Table[T], prefix string, f func(id string, row T)) error {
+	return t.Each(tx, domain.NodeOwner, prefix, func(id string, row T) error {
 		f(id, row)
 		return nil
 	})

@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // twoPersonError is the refusal of an act that waits for a second person. Features that may
@@ -55,7 +54,7 @@ func (a *Accounts) useConfirmation(tx domain.Tx, by domain.Actor, ask TwoPersonR
 	}
 	now := a.clock().UTC()
 	ask.AskedBy, ask.Asker = by.User, by.Name
-	err = eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) {
+	err = eachRow(tx, SecondsTable, "", func(_ string, s TwoPersonRequest) {
 		if s.sameAs(ask) && (s.Holds(now) || s.Open(now)) && found.Confirmed.IsZero() {
 			found = s
 		}
@@ -90,12 +89,12 @@ func mayConfirm(roles []domain.Role) bool {
 	return slices.ContainsFunc(roles, func(r domain.Role) bool { return allow(r, domain.Confirm).may })
 }
 
-// headID is the row of Settings that says that the balai had a head once: removing the last head
+// headRow is the row of Settings that says that the balai had a head once: removing the last head
 // must not let an admin IT act alone again.
-const headID = "had a head"
+var headRow = stored.Setting[bool]{ID: "had a head"}
 
 func anyHead(tx domain.Tx) (had bool, err error) {
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, headID, &had); err != nil || had {
+	if _, err := headRow.Get(tx, &had); err != nil || had {
 		return had, err
 	}
 	err = eachAccount(tx, func(row account) bool {
@@ -118,7 +117,7 @@ func twoPersonRequestOf(tx domain.Tx, row account) (s TwoPersonRequest, who stri
 	if row.Seconded == "" {
 		return s, "", nil
 	}
-	found, err := tx.Get(table.Seconds, domain.NodeOwner, row.Seconded, &s)
+	found, err := SecondsTable.Get(tx, domain.NodeOwner, row.Seconded, &s)
 	switch {
 	case err != nil:
 		return s, "", fmt.Errorf("who confirmed an account: %w", err)
@@ -135,7 +134,7 @@ func twoPersonRequestOf(tx domain.Tx, row account) (s TwoPersonRequest, who stri
 }
 
 func putTwoPersonRequest(tx domain.Tx, s TwoPersonRequest) error {
-	return putRow(tx, table.Seconds, s.ID, s)
+	return SecondsTable.Put(tx, domain.NodeOwner, s.ID, s)
 }
 
 // AskSecond asks for a second person, unless the same request is open already.
@@ -182,7 +181,7 @@ func (a *Accounts) AskedSecond(about string) (asked bool, err error) {
 			asked = true // there is nobody to be asked yet
 			return err
 		}
-		return eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) { asked = asked || s.About == about })
+		return eachRow(tx, SecondsTable, "", func(_ string, s TwoPersonRequest) { asked = asked || s.About == about })
 	})
 	return asked, err
 }
@@ -192,7 +191,7 @@ func (a *Accounts) AskedSecond(about string) (asked bool, err error) {
 func (a *Accounts) Seconds(_ context.Context, by domain.Actor) (list []TwoPersonRequest, err error) {
 	by.StepUp = true // to look takes no proof
 	err = a.view(by, a.right(domain.Confirm), func(tx domain.Tx) error {
-		return eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) {
+		return eachRow(tx, SecondsTable, "", func(_ string, s TwoPersonRequest) {
 			if s.Second != by.User {
 				s.Code = ""
 			}
@@ -214,7 +213,7 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by domain.Actor, id string,
 		act = "confirm"
 	}
 	err = a.write(ctx, by, a.right(domain.Confirm), act, func(r *domain.GuardedTx) (err error) {
-		switch s, err = stored.Need[TwoPersonRequest](r, table.Seconds, domain.NodeOwner, id, domain.NotFound.Because("nobody asked for this")); {
+		switch s, err = SecondsTable.Need(r, domain.NodeOwner, id, domain.NotFound.Because("nobody asked for this")); {
 		case err != nil:
 			return err
 		case !s.Open(now):

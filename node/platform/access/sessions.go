@@ -409,7 +409,7 @@ type storedSession struct {
 // anybody that have ended. A walk must not meet its own changes, so nothing is
 // written here.
 func sessionsOf(tx domain.Tx, of domain.UserID, now time.Time) (live, ended []storedSession, err error) {
-	err = eachRow(tx, table.Sessions, "", func(hash string, s session) {
+	err = eachRow(tx, sessionsTable, "", func(hash string, s session) {
 		one := storedSession{hash, s}
 		switch {
 		case one.ended(now):

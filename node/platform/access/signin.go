@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/staffing"
 )
 
@@ -210,14 +210,15 @@ type unknownLogins struct {
 }
 
 const (
-	unknownLoginsID  = "unknown logins"
 	freeUnknownLines = 20 // in an hour; then one a minute, with the count of tries
 )
+
+var unknownLoginsRow = stored.Setting[unknownLogins]{ID: "unknown logins"}
 
 // recordUnknownLogin always writes a row, so that the answer takes as long as for a login that exists.
 func (a *Accounts) recordUnknownLogin(tx domain.Tx, line domain.AuditEntry) error {
 	var u unknownLogins
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, unknownLoginsID, &u); err != nil {
+	if _, err := unknownLoginsRow.Get(tx, &u); err != nil {
 		return err
 	}
 	now := a.clock().UTC()
@@ -233,7 +234,7 @@ func (a *Accounts) recordUnknownLogin(tx domain.Tx, line domain.AuditEntry) erro
 		}
 		u.Lines, u.LastLine, u.Tries = u.Lines+1, now, 0
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, unknownLoginsID, u)
+	return unknownLoginsRow.Put(tx, u)
 }
 
 // reprove asks the owner of row for the present password once more.

@@ -1,12 +1,12 @@
 package access
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/feature"
@@ -18,7 +18,7 @@ import (
 // accounts, and the features that take a code.
 
 // SuspensionRow is the row of Settings that holds a Suspension. There is none while access is as usual.
-const SuspensionRow = "suspension"
+var SuspensionRow = stored.Setting[suspension]{ID: "suspension"}
 
 // Why access is suspended. The words are stored.
 const (
@@ -57,12 +57,12 @@ type reviewer struct {
 }
 
 func suspensionOf(tx domain.Tx) (s suspension, on bool, err error) {
-	on, err = tx.Get(table.Settings, domain.NodeOwner, SuspensionRow, &s)
+	on, err = SuspensionRow.Get(tx, &s)
 	return s, on, wrapError("suspension", err)
 }
 
 func (s suspension) put(tx domain.Tx) error {
-	return putRow(tx, table.Settings, SuspensionRow, s)
+	return SuspensionRow.Put(tx, s)
 }
 
 // Suspend suspends all access, and returns the codes of the two links of the review. known is when the
@@ -102,7 +102,7 @@ func (t AuditTrail) suspend(tx domain.Tx, next Suspension) (codes []string, err 
 	}
 	for _, of := range []domain.Tx{tx, partnerTx{tx}} { // a backup holds no session, but a copy does
 		var hashes []string
-		if err := eachRow(of, table.Sessions, "", func(hash string, _ session) { hashes = append(hashes, hash) }); err != nil {
+		if err := eachRow(of, sessionsTable, "", func(hash string, _ session) { hashes = append(hashes, hash) }); err != nil {
 			return nil, err
 		}
 		for _, hash := range hashes {
@@ -111,18 +111,18 @@ func (t AuditTrail) suspend(tx domain.Tx, next Suspension) (codes []string, err 
 			}
 		}
 	}
-	if err := putRow(tx, table.Settings, cameBackRow, s.Since); err != nil {
+	if err := cameBackRow.Put(tx, s.Since); err != nil {
 		return nil, err
 	}
 	return t.beginReview(tx, s, "suspend access")
 }
 
 // cameBackRow is the row of Settings with the time of the last suspension. It outlives the review.
-const cameBackRow = "came back"
+var cameBackRow = stored.Setting[time.Time]{ID: "came back"}
 
 // CameBackAt returns when this node last came back from a backup or a copy; zero if it never did.
 func CameBackAt(tx domain.Tx) (at time.Time, err error) {
-	_, err = tx.Get(table.Settings, domain.NodeOwner, cameBackRow, &at)
+	_, err = cameBackRow.Get(tx, &at)
 	return at, err
 }
 
@@ -172,8 +172,12 @@ func refuseIfSuspended(tx domain.Tx, words string) error {
 // NotFound if that is nothing. A code that is right, but was made before access was suspended, gets
 // its id and an error that is Invalid with the field "code".
 func OpenCode(tx domain.Tx, k feature.TableHooks, hash string) (id string, err error) {
-	if found, err := tx.Get(k.Table, domain.NodeOwner, hash, &id); err != nil || !found || revocation.IsEnding(tx, k.Table, hash) {
-		return "", cmp.Or(err, domain.NotFound.Because("there is no such record"))
+	found, err := stored.As[string](k.Table).Get(tx, domain.NodeOwner, hash, &id)
+	if err != nil {
+		return "", err
+	}
+	if !found || revocation.IsEnding(tx, k.Table, hash) {
+		return "", domain.NotFound.Because("there is no such record")
 	}
 	_, made, err := k.Opens(tx, id)
 	if err != nil {
@@ -223,6 +227,7 @@ var goesOn = map[domain.Action]bool{
 	domain.ReadCase: true, domain.FollowUp: true, domain.AddToCase: true, domain.WriteCase: true, Assist: true,
 	domain.Assign: true, domain.Entrust: true, domain.PrepareAnswer: true, domain.Arrive: true, domain.BreakGlass: true,
 	domain.ReadStatus: true, domain.ManageNode: true, domain.ReadAudit: true, Watch: true,
+	WatchHandoffs: true, CountHandoffs: true, ReadDirectory: true,
 	ChooseKeepers: true, // only to allow all work on a node that is behind; the other use cases ask NotSuspended
 }
 
@@ -305,7 +310,7 @@ type SecretCase struct {
 func (a *Accounts) secretCasesOf(tx domain.Tx, by domain.Actor) (ids []domain.CaseID, err error) {
 	adding := by
 	adding.OnlyAdds = true
-	err = domain.UnguardedTx(tx).All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err = domain.CasesTable.ScanAll(domain.UnguardedTx(tx), func(_, _ string, decode func(*domain.Case) error) (bool, error) {
 		var c domain.Case
 		if err := decode(&c); err != nil || c.Lead != by.User || !teamIsAtWork(c) {
 			return true, err

@@ -38,6 +38,10 @@ type TeamMember struct {
 	GivesDoses bool `json:"givesDoses,omitempty" doc:"A carer whom the head lets give the listed doses in the person's house"`
 }
 
+var PastTeamsTable = stored.Table[TeamMember]{Name: table.PastTeams}
+
+var TeamsTable = stored.Table[TeamMember]{Name: table.Teams}
+
 // Holds reports whether m helps at that time.
 func (m TeamMember) Holds(at time.Time) bool {
 	return !at.Before(m.Since) && (m.Until.IsZero() || at.Before(m.Until))
@@ -70,7 +74,7 @@ func teamMemberOf(tx domain.Tx, user domain.UserID, id domain.CaseID) (m TeamMem
 	if id == "" || user == "" {
 		return m, false, nil
 	}
-	found, err = tx.Get(table.Teams, string(id), string(user), &m)
+	found, err = TeamsTable.Get(tx, id, user, &m)
 	return m, found && err == nil, wrapError("team", err)
 }
 
@@ -111,7 +115,7 @@ func (a *Accounts) AddMember(ctx context.Context, by domain.Actor, id domain.Cas
 		if err := indexMember(tx, m.User, id, true); err != nil {
 			return err
 		}
-		if err := tx.Put(table.Teams, string(id), string(m.User), m); err != nil {
+		if err := TeamsTable.Put(tx, id, m.User, m); err != nil {
 			return fmt.Errorf("team: %w", err)
 		}
 		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) {

@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 )
@@ -56,7 +55,7 @@ func assignedMembers(tx domain.Tx, id domain.CaseID, only domain.UserID, day dom
 // TeamOf returns all places in the team of a case, also those that have run out. An account may have several:
 // MemberAmong says which counts.
 func TeamOf(tx domain.Tx, id domain.CaseID) ([]TeamMember, error) {
-	added, err1 := stored.Rows[TeamMember](tx, table.Teams, id)
+	added, err1 := TeamsTable.Rows(tx, id)
 	assigned, err2 := assignedMembers(tx, id, "", "")
 	return append(added, assigned...), cmp.Or(err1, err2)
 }

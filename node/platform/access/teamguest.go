@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // ProfessionOf returns the first of some roles that only assists, or "".
@@ -41,7 +40,7 @@ func JoinAsGuest(tx domain.Tx, id domain.CaseID, u domain.User, by domain.UserID
 	if err := indexMember(tx, u.ID, id, true); err != nil {
 		return "", err
 	}
-	return as, tx.Put(table.Teams, string(id), string(u.ID), TeamMember{User: u.ID, As: string(as), Since: now, By: by, Narrow: true, Guest: true})
+	return as, TeamsTable.Put(tx, id, u.ID, TeamMember{User: u.ID, As: string(as), Since: now, By: by, Narrow: true, Guest: true})
 }
 
 // LeaveAsGuest takes somebody out of a team who is in it only by JoinAsGuest.
@@ -63,5 +62,5 @@ func keepPastMember(tx domain.Tx, user domain.UserID, id domain.CaseID, now time
 	if m.Until.IsZero() || m.Until.After(now) {
 		m.Until = now.UTC()
 	}
-	return tx.Put(table.PastTeams, string(id), string(user)+" "+m.Since.Format(time.RFC3339), m)
+	return PastTeamsTable.Put(tx, id, string(user)+" "+m.Since.Format(time.RFC3339), m)
 }

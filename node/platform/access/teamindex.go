@@ -13,13 +13,13 @@ import (
 
 // TeamCases returns the cases in whose team an account was put.
 func TeamCases(tx domain.Tx, user domain.UserID) (ids []domain.CaseID, err error) {
-	err = eachRow(tx, table.TeamsByUser, string(user)+" ", func(_ string, id domain.CaseID) { ids = append(ids, id) })
+	err = eachRow(tx, teamsByUserTable, string(user)+" ", func(_ string, id domain.CaseID) { ids = append(ids, id) })
 	return ids, err
 }
 
 // IndexTeam follows the state of a case, so that the lists of its team do not grow with the years.
 func IndexTeam(tx domain.Tx, c domain.Case) error {
-	team, err := stored.Rows[TeamMember](domain.UnguardedTx(tx), table.Teams, c.ID)
+	team, err := TeamsTable.Rows(domain.UnguardedTx(tx), c.ID)
 	for _, m := range team {
 		if err := indexMember(tx, m.User, c.ID, teamIsAtWork(c)); err != nil {
 			return err
@@ -31,17 +31,19 @@ func IndexTeam(tx domain.Tx, c domain.Case) error {
 func indexMember(tx domain.Tx, user domain.UserID, id domain.CaseID, listed bool) error {
 	row := string(user) + " " + string(id)
 	if listed {
-		return tx.Put(table.TeamsByUser, domain.NodeOwner, row, id)
+		return teamsByUserTable.Put(tx, domain.NodeOwner, row, id)
 	}
 	return tx.Delete(table.TeamsByUser, domain.NodeOwner, row)
 }
+
+var teamsByUserTable = stored.Table[domain.CaseID]{Name: table.TeamsByUser}
 
 // IndexOldTeams adds the teams that an earlier release wrote. It writes only if there are any.
 func (a *Accounts) IndexOldTeams(ctx context.Context) error {
 	missing := map[domain.CaseID]domain.Case{}
 	err := a.store.View(func(tx domain.Tx) error {
-		return tx.All(table.Teams, func(owner, user string, _ func(any) error) (bool, error) {
-			if listed, err := tx.Get(table.TeamsByUser, domain.NodeOwner, user+" "+owner, new(domain.CaseID)); listed || err != nil {
+		return stored.AllIDs(tx, table.Teams, func(owner, user string) (bool, error) {
+			if listed, err := teamsByUserTable.Get(tx, domain.NodeOwner, user+" "+owner, new(domain.CaseID)); listed || err != nil {
 				return true, err
 			}
 			if c, err := domain.CaseOf(tx, domain.CaseID(owner)); err == nil && teamIsAtWork(c) {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // How long a token is good if nothing is said, and at most.
@@ -91,7 +90,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by domain.Actor, in NewToken
 			return err
 		}
 		r.Line.Why = "token " + t.ID
-		return putRow(r, table.Tokens, hash, t)
+		return TokensTable.Put(r, domain.NodeOwner, hash, t)
 	})
 	if err != nil {
 		return "", Token{}, err
@@ -104,7 +103,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by domain.Actor, in NewToken
 func (a *Accounts) Tokens(by domain.Actor, of domain.UserID) ([]Token, error) {
 	var list []Token
 	err := a.view(by, a.ownerOrAdmin(of), func(tx domain.Tx) error {
-		return eachRow(tx, table.Tokens, "", func(_ string, t Token) {
+		return eachRow(tx, TokensTable, "", func(_ string, t Token) {
 			if t.User == of {
 				list = append(list, t)
 			}
@@ -129,6 +128,6 @@ func (a *Accounts) RevokeToken(ctx context.Context, by domain.Actor, id string) 
 	}
 	return a.write(ctx, by, may, "revoke token", func(r *domain.GuardedTx) error {
 		t.Revoked, r.Line.Why = true, "token "+t.ID
-		return putRow(r, table.Tokens, hash, t)
+		return TokensTable.Put(r, domain.NodeOwner, hash, t)
 	})
 }

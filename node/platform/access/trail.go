@@ -32,6 +32,8 @@ type storedLine struct {
 	Covers string `json:"cases,omitempty"`
 }
 
+var auditTable = stored.Table[storedLine]{Name: table.Audit}
+
 func storedAs(line domain.AuditEntry) storedLine { return storedLine{line, line.Cases} }
 
 func (s storedLine) line() domain.AuditEntry {
@@ -45,13 +47,13 @@ type trailHead struct {
 	Hash  string `json:"hash"`
 }
 
-const trailHeadID = "audit head"
+var trailHeadRow = stored.Setting[trailHead]{ID: "audit head"}
 
 // Record appends line in tx, so that the act and its line are durable together
 // or not at all. Seq, Prev and Hash are set here, and At if it is zero.
 func (t AuditTrail) Record(tx domain.Tx, line domain.AuditEntry) error {
 	var head trailHead
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, trailHeadID, &head); err != nil {
+	if _, err := trailHeadRow.Get(tx, &head); err != nil {
 		return fmt.Errorf("audit head: %w", err)
 	}
 	if line.At.IsZero() {
@@ -64,7 +66,7 @@ func (t AuditTrail) Record(tx domain.Tx, line domain.AuditEntry) error {
 		return err
 	}
 	line.Hash = hash
-	if err := tx.Put(table.Audit, domain.NodeOwner, lineID(line.Seq), storedAs(line)); err != nil {
+	if err := auditTable.Put(tx, domain.NodeOwner, lineID(line.Seq), storedAs(line)); err != nil {
 		return fmt.Errorf("audit line: %w", err)
 	}
 	if err := t.index(tx, line); err != nil {
@@ -74,7 +76,7 @@ func (t AuditTrail) Record(tx domain.Tx, line domain.AuditEntry) error {
 		return fmt.Errorf("audit line of a list: %w", err)
 	}
 	head = trailHead{Count: line.Seq, Hash: line.Hash}
-	return putRow(tx, table.Settings, trailHeadID, head)
+	return trailHeadRow.Put(tx, head)
 }
 
 // CopyOfRow lets the store keep the head decoded: nearly every update reads it.
@@ -94,14 +96,14 @@ func (t AuditTrail) index(tx domain.Tx, line domain.AuditEntry) error {
 			return err
 		}
 	}
-	return tx.Put(table.AuditByCase, string(line.Case), lineID(line.Seq), struct{}{})
+	return linesByCaseTable.Put(tx, line.Case, lineID(line.Seq), struct{}{})
 }
 
 // Head returns how many lines there are and the hash of the last one, "" if
 // there is none.
 func (t AuditTrail) Head(tx domain.Tx) (count uint64, hash string, err error) {
 	var head trailHead
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, trailHeadID, &head); err != nil {
+	if _, err := trailHeadRow.Get(tx, &head); err != nil {
 		return 0, "", fmt.Errorf("audit head: %w", err)
 	}
 	return head.Count, head.Hash, nil
@@ -159,12 +161,12 @@ func tidy(line domain.AuditEntry) domain.AuditEntry {
 
 // LineOrZero reads line seq of the trail. It returns the zero line if there is none.
 func LineOrZero(tx domain.Tx, seq uint64) (domain.AuditEntry, error) {
-	row, err := stored.Row[storedLine](tx, table.Audit, domain.NodeOwner, lineID(seq))
+	row, err := auditTable.Row(tx, domain.NodeOwner, lineID(seq))
 	return row.line(), err
 }
 
 // getLine reads line seq of the trail. The error is *Broken if it is missing.
 func getLine(tx domain.Tx, seq uint64) (domain.AuditEntry, error) {
-	row, err := stored.Need[storedLine](tx, table.Audit, domain.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})
+	row, err := auditTable.Need(tx, domain.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})
 	return row.line(), err
 }

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // Acts of an admin IT that open the way to cases. One person alone may not do them:
@@ -48,6 +50,8 @@ type TwoPersonRequest struct {
 	Change     TwoPersonChange `json:"change,omitzero" doc:"What the confirmation carries out"`
 	Repeatable bool            `json:"repeatable,omitempty" doc:"It was carried out, and the same call by who asked succeeds once more without effect"`
 }
+
+var SecondsTable = stored.Table[TwoPersonRequest]{Name: table.Seconds}
 
 // A TwoPersonChange has what it takes, beside Act and Roles, to carry out a TwoPersonRequest.
 type TwoPersonChange struct {

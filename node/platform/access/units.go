@@ -7,12 +7,11 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // OneUnitRow is the id of the setting by which all accounts and cases without a unit form one unit. A new balai
 // has it. Up to release 0.5 a supervisor without a unit read no case, so an older balai gets it only from its head.
-const OneUnitRow = "one unit"
+var OneUnitRow = stored.Setting[oneUnit]{ID: "one unit"}
 
 type oneUnit struct {
 	Since time.Time `json:"since,omitzero"`
@@ -20,7 +19,7 @@ type oneUnit struct {
 
 // HasOneUnit reports whether accounts and cases without a unit form one unit.
 func HasOneUnit(tx domain.Tx) (bool, error) {
-	row, err := stored.Row[oneUnit](tx, table.Settings, domain.NodeOwner, OneUnitRow)
+	row, err := OneUnitRow.Value(tx)
 	return !row.Since.IsZero(), err
 }
 
@@ -60,7 +59,7 @@ func (a *Accounts) noteIfNewBalai(tx domain.Tx) error {
 	if err != nil || old {
 		return err
 	}
-	return putRow(tx, table.Settings, OneUnitRow, oneUnit{Since: a.clock().UTC()})
+	return OneUnitRow.Put(tx, oneUnit{Since: a.clock().UTC()})
 }
 
 // UnitRule says what a supervisor without a unit may open.
@@ -105,7 +104,7 @@ func (a *Accounts) ConfirmOneUnit(ctx context.Context, by domain.Actor) (rule Un
 			return errUndone
 		}
 		rule.OneUnit = true
-		return putRow(r, table.Settings, OneUnitRow, oneUnit{Since: a.clock().UTC()})
+		return OneUnitRow.Put(r, oneUnit{Since: a.clock().UTC()})
 	})
 	return stored.ZeroOnError(rule, err)
 }

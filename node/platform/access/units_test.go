@@ -48,7 +48,7 @@ func TestTheFirstLinkAlsoMakesOneUnit(t *testing.T) {
 func TestAnOlderBalaiIsOneUnitOnceItsHeadConfirms(t *testing.T) {
 	w, _ := newWardWithoutUnits(t)
 	wants(t, "remove the setting", w.store.Update(t.Context(), func(tx domain.Tx) error {
-		return tx.Delete(table.Settings, domain.NodeOwner, access.OneUnitRow)
+		return tx.Delete(table.Settings, domain.NodeOwner, access.OneUnitRow.ID)
 	}), "")
 	w.add("baru", domain.Worker)
 	tuti := w.signIn("tuti", goodPassword)

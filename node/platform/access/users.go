@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/namehistory"
 	"serasi/node/domain/staffing"
 )
@@ -242,7 +241,7 @@ func (a *Accounts) applyChange(
 		}
 	}
 	if slices.Contains(row.Roles, domain.Head) {
-		if err := tx.Put(table.Settings, domain.NodeOwner, headID, true); err != nil {
+		if err := headRow.Put(tx, true); err != nil {
 			return next, err
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // Broken says where the trail stops adding up.
@@ -100,7 +99,7 @@ func (w *chainVerifier) begin(tx domain.Tx) error {
 
 // step checks at most verifyStep lines and returns how many it saw.
 func (w *chainVerifier) step(tx domain.Tx) (n int, err error) {
-	err = tx.Each(table.Audit, domain.NodeOwner, lineID(w.next), func(id string, decode func(any) error) (bool, error) {
+	err = auditTable.Scan(tx, domain.NodeOwner, lineID(w.next), func(id string, decode func(*storedLine) error) (bool, error) {
 		var row storedLine
 		if err := decode(&row); err != nil {
 			return false, fmt.Errorf("audit line %s: %w", id, err)

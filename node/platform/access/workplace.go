@@ -50,11 +50,11 @@ func WorkplaceOf(tx domain.Tx, id care.ID) (Workplace, error) {
 		return Workplace{}, missing
 	}
 	var dormitory care.Dormitory
-	if found, err := tx.Get(table.Houses, domain.NodeOwner, string(id), &dormitory); found || err != nil {
+	if found, err := care.HousesTable.Get(tx, domain.NodeOwner, id, &dormitory); found || err != nil {
 		return Workplace{ID: id, Kind: AtHouse, Name: dormitory.Name}, err
 	}
 	var row care.CourseDetails
-	if found, err := tx.Get(table.Courses, domain.NodeOwner, string(id), &row); !found || err != nil {
+	if found, err := courseDetailsTable.Get(tx, domain.NodeOwner, id, &row); !found || err != nil {
 		return Workplace{}, cmp.Or(err, missing)
 	}
 	course := Workplace{ID: id, Kind: AtCourse, Name: row.Name, accessEnds: row.Until.Plus(resultDays).In(time.UTC)}
@@ -63,6 +63,8 @@ func WorkplaceOf(tx domain.Tx, id care.ID) (Workplace, error) {
 	}
 	return course, nil
 }
+
+var courseDetailsTable = stored.ReadOnly[care.CourseDetails]{Name: table.Courses}
 
 // Workplaces returns the houses and courses to which by is assigned now, houses first.
 func (a Authorizer) Workplaces(tx domain.Tx, by domain.Actor) ([]Workplace, error) {
@@ -92,11 +94,11 @@ func (a Authorizer) Workplaces(tx domain.Tx, by domain.Actor) ([]Workplace, erro
 // Cases returns the cases that have a bed in w, or were ever enrolled in it. The caller asks the authorizer about each.
 func (w Workplace) Cases(tx domain.Tx) (ids []domain.CaseID, _ error) {
 	if w.Kind == AtCourse {
-		return stored.WithPrefix[domain.CaseID](tx, table.Enrolments, domain.NodeOwner, string(w.ID)+"/")
+		return care.EnrolmentsTable.WithPrefix(tx, domain.NodeOwner, string(w.ID)+"/")
 	}
-	dormitory, err := stored.Row[care.Dormitory](tx, table.Houses, domain.NodeOwner, w.ID)
+	dormitory, err := care.HousesTable.Row(tx, domain.NodeOwner, w.ID)
 	for _, bed := range dormitory.Beds {
-		use, failed := stored.Row[care.BedUse](tx, table.Beds, domain.NodeOwner, bed.ID)
+		use, failed := bedsTable.Row(tx, domain.NodeOwner, bed.ID)
 		err = cmp.Or(err, failed)
 		if use.Case != "" {
 			ids = append(ids, use.Case)
@@ -105,15 +107,17 @@ func (w Workplace) Cases(tx domain.Tx) (ids []domain.CaseID, _ error) {
 	return ids, err
 }
 
+var bedsTable = stored.ReadOnly[care.BedUse]{Name: table.Beds}
+
 // houseOfCase returns "" for a person without a bed. Stays also come from other balai, so this balai's own
 // table of beds must agree.
 func houseOfCase(tx domain.Tx, id domain.CaseID) (care.ID, error) {
-	stays, err := stored.Rows[care.Record[care.Stay]](tx, table.Stays, id)
+	stays, err := care.StaysTable.Rows(tx, id)
 	for _, stay := range stays {
 		if stay.Data.Until != "" {
 			continue
 		}
-		use, err := stored.Row[care.BedUse](tx, table.Beds, domain.NodeOwner, stay.Data.Bed)
+		use, err := bedsTable.Row(tx, domain.NodeOwner, stay.Data.Bed)
 		if err != nil || use == (care.BedUse{Case: id, Stay: stay.ID}) {
 			return stay.Data.House, err
 		}
@@ -124,13 +128,13 @@ func houseOfCase(tx domain.Tx, id domain.CaseID) (care.ID, error) {
 // coursesOfCase returns the courses of this balai in which a person in its care has no result yet,
 // or took part on day. day may be empty.
 func coursesOfCase(tx domain.Tx, id domain.CaseID, day domain.Day) (courses []care.ID, _ error) {
-	provisions, err := stored.Rows[care.Record[care.Provision]](tx, table.Provisions, id)
+	provisions, err := care.ProvisionsTable.Rows(tx, id)
 	for _, p := range care.CurrentProvisions(provisions) {
 		takesPart := p.Data.State == care.TrainingAttended || day != "" && p.Data.TakesPartOn(day)
 		if p.Data.Course == "" || !takesPart {
 			continue
 		}
-		enrolled, failed := stored.Row[domain.CaseID](tx, table.Enrolments, domain.NodeOwner, p.Data.Course+"/"+p.ID)
+		enrolled, failed := care.EnrolmentsTable.Row(tx, domain.NodeOwner, p.Data.Course+"/"+p.ID)
 		err = errors.Join(err, failed)
 		if enrolled == id {
 			courses = append(courses, p.Data.Course)

@@ -43,6 +43,14 @@ func (f *File) Commit() error {
 	return Rename(f.temp.Name(), f.path)
 }
 
+// CommitUnsynced gives the file its name, and flushes nothing. A power cut may then leave any content under that name.
+func (f *File) CommitUnsynced() error {
+	if err := f.temp.Close(); err != nil {
+		return err
+	}
+	return os.Rename(f.temp.Name(), f.path)
+}
+
 // Discard removes the file unless it was committed.
 func (f *File) Discard() {
 	_ = f.temp.Close()

@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -18,7 +16,7 @@ const (
 
 // OfCase returns the expiries of a case that tx may read, with only their kinds, dates and pages.
 func OfCase(tx domain.Tx, id domain.CaseID, zone *time.Location) (list []Expiry, _ error) {
-	consents, err := stored.Rows[domain.Consent](tx, table.Consents, id)
+	consents, err := domain.ConsentsTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -28,7 +26,7 @@ func OfCase(tx domain.Tx, id domain.CaseID, zone *time.Location) (list []Expiry,
 			list = append(list, Expiry{Kind: Consent, Path: "/kasus/" + string(id) + "/persetujuan"}.Between(c.At, c.Until, zone))
 		}
 	}
-	team, err := stored.Rows[access.TeamMember](tx, table.Teams, id)
+	team, err := access.TeamsTable.Rows(tx, id)
 	for _, m := range team {
 		if !m.Until.IsZero() && !m.Guest {
 			list = append(list, Expiry{Kind: TeamPlace, Path: "/kasus/" + string(id) + "/orang#tim"}.Between(m.Since, m.Until, zone))

@@ -21,6 +21,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/staffing"
+	"serasi/node/domain/todo"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
@@ -28,6 +29,7 @@ import (
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/programme"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 var (
@@ -96,7 +98,7 @@ func newBalai(t failer) *balai {
 	b.base.Facts = new(feature.Facts)
 	b.accounts = must(access.New(access.Config{Store: b.store, Clock: clock, Facts: b.base.Facts}))
 	b.cases = must(caseload.New(caseload.Config{Base: b.base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
-	b.care, b.taskIndex = b.cases.Care(), tasklist.Over(b.cases)
+	b.care, b.taskIndex = b.cases.Care(), tasktest.IndexOver(b.cases)
 	b.courier = must(peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: b.store, NewID: b.base.NewID, Clock: clock,
 		Members:      func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL"} },
@@ -112,10 +114,7 @@ func newBalai(t failer) *balai {
 		Base: b.base, Calendar: caseload.CalendarOf, Spread: func(io.Writer, string, []report.Worksheet) error { return nil },
 	}))
 	b.is(nil, b.base.Facts.Reach(b.cases, b.workshop, b.proposals, b.reports))
-	b.store.Wrote = func(t table.Name, owner, id string) {
-		b.workshop.Wrote(t, owner, id)
-		b.taskIndex.Wrote(t, owner, id)
-	}
+	b.store.KeepHistory()
 	for i, a := range staff {
 		b.put(table.Users, "", string(a.User), map[string]any{
 			"id": a.User, "login": fmt.Sprint("staf", i), "name": a.Name, "roles": a.Roles, "unit": a.Unit, "password": "set", "version": 1,
@@ -168,7 +167,7 @@ func (b *balai) put(t table.Name, owner domain.CaseID, id string, row any) {
 
 func rows[T any](b *balai, t table.Name, id domain.CaseID) (list []T) {
 	b.is(nil, b.store.View(func(tx domain.Tx) (err error) {
-		list, err = stored.Rows[T](tx, t, id)
+		list, err = stored.As[T](t).Rows(tx, id)
 		return err
 	}))
 	return list
@@ -321,7 +320,7 @@ func (b *balai) handOver(id domain.CaseID) error {
 	})
 }
 
-func (b *balai) tasks(by domain.Actor) []tasklist.TaskItem {
+func (b *balai) tasks(by domain.Actor) []todo.TaskItem {
 	return must(b.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items
 }
 

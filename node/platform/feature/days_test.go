@@ -14,7 +14,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
-	"serasi/node/office/tasklist"
+	"serasi/node/domain/todo"
 	"serasi/node/platform/access"
 )
 
@@ -193,7 +193,7 @@ func (d *days) closeDay(day domain.Day) {
 
 // faults returns what must never be true.
 func (d *days) faults() []string {
-	pages := map[domain.UserID][]tasklist.TaskItem{}
+	pages := map[domain.UserID][]todo.TaskItem{}
 	for _, a := range d.present() {
 		pages[a.User] = d.tasks(a)
 	}
@@ -225,11 +225,11 @@ func (d *days) bedFaults() (faults []string) {
 }
 
 // owedAfterADeath reports whether e is about ending the case, or about others.
-func owedAfterADeath(e tasklist.TaskItem) bool {
+func owedAfterADeath(e todo.TaskItem) bool {
 	return strings.HasPrefix(e.Kind, "death ") || strings.Contains(e.Words, "bergantung padanya") || strings.HasPrefix(e.Words, "Beri tahu balai")
 }
 
-func (d *days) faultsForTheDead(pages map[domain.UserID][]tasklist.TaskItem) (faults []string) {
+func (d *days) faultsForTheDead(pages map[domain.UserID][]todo.TaskItem) (faults []string) {
 	for _, id := range d.ids {
 		c := d.get(id)
 		if (c.Died != "") != d.isDead(id) {
@@ -253,7 +253,7 @@ func (d *days) faultsForTheDead(pages map[domain.UserID][]tasklist.TaskItem) (fa
 }
 
 // unseenUrgent looks for emergencies that nobody has looked into, and for people who lost their carer.
-func (d *days) unseenUrgent(pages map[domain.UserID][]tasklist.TaskItem) (faults []string) {
+func (d *days) unseenUrgent(pages map[domain.UserID][]todo.TaskItem) (faults []string) {
 	for _, id := range d.ids {
 		c := d.get(id)
 		emergency := c.State == domain.Open && c.Urgency == domain.Within24h && c.Stage == domain.Access
@@ -271,10 +271,10 @@ func (d *days) unseenUrgent(pages map[domain.UserID][]tasklist.TaskItem) (faults
 }
 
 // canActOn counts, for a secret case, whoever can give it a worker or somebody a grant.
-func (d *days) canActOn(a domain.Actor, c domain.Case, page []tasklist.TaskItem) (can bool) {
+func (d *days) canActOn(a domain.Actor, c domain.Case, page []todo.TaskItem) (can bool) {
 	d.is(nil, d.store.View(func(tx domain.Tx) error {
 		may := func(act domain.Action, c *domain.Case) bool { return d.base.Authorizer.Check(tx, a, act, c) == nil }
-		can = slices.ContainsFunc(page, func(e tasklist.TaskItem) bool {
+		can = slices.ContainsFunc(page, func(e todo.TaskItem) bool {
 			return e.Case == c.ID && (may(domain.AddToCase, &c) || may(domain.Entrust, &c)) ||
 				e.Secret && c.NeedsGrant() && may(domain.GrantSecrecy, nil)
 		})

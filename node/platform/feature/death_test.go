@@ -119,7 +119,7 @@ func TestADeathCanBeTakenBack(t *testing.T) {
 		}
 		b.want("open open 1 []", b.get(id).State.String()+string(b.get(id).Died), b.get(other).State.String()+string(b.get(other).Died), b.placesTaken(), b.asked(child))
 		b.want("[Antar ke puskesmas Catatan kematiannya ditarik. Periksa tempat tidur, usulan, janji temu, dan rujukannya device asked]", b.asked(id))
-		b.is(nil, feature.TableHooksOf(b.cases).Mend(ctx))
+		b.is(nil, caseload.RaiseOldFacts(ctx, b.cases))
 		b.want("", b.get(id).Died)
 	}
 }
@@ -178,7 +178,7 @@ func TestWhatEarlierReleasesStoredGetsTheSameConsequences(t *testing.T) {
 	b.pass(3)
 	back := b.open(ani, "Paimin", "1960", again(mistaken))
 
-	b.is(nil, feature.TableHooksOf(b.cases).Mend(ctx))
+	b.is(nil, caseload.RaiseOldFacts(ctx, b.cases))
 	b.want("[] [Walinya meninggal dunia. Pastikan siapa yang mengurusnya sekarang] true false", b.asked(dead), b.asked(child), b.hasBed(one), b.hasBed(two))
 	b.want("[Ada laporan kematian. Pastikan, lalu catat bila ia sendiri yang meninggal]", b.get(back).Died, b.asked(back))
 }

@@ -4,6 +4,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // A SubjectNoticeKind says what a person wants of their data, or what has changed about them. It travels and is stored.
@@ -82,6 +84,8 @@ type Holding struct {
 	GivenBy    domain.BalaiCode    `json:"givenBy,omitempty"`    // the merged balai
 	FormerCode domain.BalaiCode    `json:"formerCode,omitempty"` // of the holder there, as consents name it
 }
+
+var HoldersTable = stored.Table[Holding]{Name: table.Holders}
 
 // Held is what this balai keeps of a thing that another gave it.
 type Held struct {

@@ -8,6 +8,7 @@ import (
 	"context"
 
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/todo"
 )
 
 // A Feature is a service with use cases and tables of its own.
@@ -26,6 +27,9 @@ type Hooks struct {
 
 	// Shares list the balai and partners that got personal data from the feature, so that data subject requests reach them.
 	Shares []Share
+
+	// Tasks say what waits for whom because of the feature's rows.
+	Tasks todo.Provider
 
 	// OnWrite is called for each row of any table that was written or removed, once the change is durable.
 	// The writer waits for it, so it must be quick and must not use the store.

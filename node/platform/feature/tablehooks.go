@@ -34,8 +34,6 @@ type TableHooks struct {
 
 	// Sweep destroys what has been kept long enough, once a day. A table with a term needs it.
 	Sweep func(ctx context.Context) error
-	// Mend rewrites, at each start, what an earlier release stored. A restore may bring that back.
-	Mend func(ctx context.Context) error
 	// Files names the files that rows still need. A table with files needs it.
 	Files func(tx domain.Tx, keep func(name string)) error
 	// Opens says of the thing that a code opens how staff know it, and when the code was made. The
@@ -54,10 +52,10 @@ type Row struct {
 }
 
 // Each makes a Search from a function that looks at one row.
-func Each[T any](t table.Name, about func(tx domain.Tx, row T, r *Row) error) func(domain.Tx, func(Row)) error {
+func Each[T any](t stored.Table[T], about func(tx domain.Tx, row T, r *Row) error) func(domain.Tx, func(Row)) error {
 	return func(tx domain.Tx, see func(Row)) error {
 		var damage error // in one row, which must not hide the rows after it
-		err := stored.All(tx, t, func(owner, id string, row T) error {
+		err := t.All(tx, func(owner, id string, row T) error {
 			r := Row{Owner: owner, ID: id}
 			err := about(tx, row, &r)
 			see(r)
@@ -71,8 +69,8 @@ func Each[T any](t table.Name, about func(tx domain.Tx, row T, r *Row) error) fu
 }
 
 // PointingTo keeps a table whose rows only point to cases, and go with each of them.
-func PointingTo[T any](t table.Name, cases func(T) []domain.CaseID) TableHooks {
-	return TableHooks{Table: t, Search: Each(t, func(_ domain.Tx, row T, r *Row) error {
+func PointingTo[T any](t stored.Table[T], cases func(T) []domain.CaseID) TableHooks {
+	return TableHooks{Table: t.Name, Search: Each(t, func(_ domain.Tx, row T, r *Row) error {
 		r.Cases = cases(row)
 		return nil
 	})}
@@ -109,21 +107,12 @@ func (l TableHookList) Check(tables []table.Table) (err error) {
 }
 
 // Sweep runs every sweep. One that fails stops no other.
-func (l TableHookList) Sweep(ctx context.Context) error {
-	return l.run(ctx, func(k TableHooks) func(context.Context) error { return k.Sweep })
-}
-
-// Mend is Sweep for what mends.
-func (l TableHookList) Mend(ctx context.Context) error {
-	return l.run(ctx, func(k TableHooks) func(context.Context) error { return k.Mend })
-}
-
-func (l TableHookList) run(ctx context.Context, pick func(TableHooks) func(context.Context) error) (err error) {
+func (l TableHookList) Sweep(ctx context.Context) (err error) {
 	for _, k := range l {
-		if pick(k) == nil {
+		if k.Sweep == nil {
 			continue
 		}
-		if failed := pick(k)(ctx); failed != nil {
+		if failed := k.Sweep(ctx); failed != nil {
 			err = errors.Join(err, fmt.Errorf("%s: %w", k.Table, failed))
 		}
 	}

@@ -42,9 +42,9 @@ func (l TableHookList) Backlog(store domain.Store) (Backlog, error) {
 }
 
 // UnfinishedWhere makes TableHooks.Unfinished from a function that says whether a row is open, and which cases wait for it.
-func UnfinishedWhere[T any](t table.Name, isOpen func(T) (bool, []domain.CaseID)) func(domain.Tx, func(...domain.CaseID)) error {
+func UnfinishedWhere[T any](t stored.Table[T], isOpen func(T) (bool, []domain.CaseID)) func(domain.Tx, func(...domain.CaseID)) error {
 	return func(tx domain.Tx, see func(...domain.CaseID)) error {
-		return stored.All(tx, t, func(_, _ string, row T) error {
+		return t.All(tx, func(_, _ string, row T) error {
 			if open, cases := isOpen(row); open {
 				see(cases...)
 			}

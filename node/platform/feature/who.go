@@ -7,8 +7,6 @@ import (
 	"unicode"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // Who is what something says of whom it is about. All of it may be missing.
@@ -60,8 +58,8 @@ func personOf(tx domain.Tx, cases []domain.CaseID) (w Who, err error) {
 	var claims []domain.IdentityDetail
 	var links, numbers, handles []string
 	for _, id := range cases {
-		rows, err1 := stored.Rows[domain.Case](tx, table.Cases, id)
-		people, err2 := stored.Rows[domain.Person](tx, table.Persons, id)
+		rows, err1 := domain.CasesTable.Rows(tx, id)
+		people, err2 := domain.PersonsTable.Rows(tx, id)
 		err = errors.Join(err, err1, err2)
 		links = append(links, string(id))
 		for _, c := range rows {

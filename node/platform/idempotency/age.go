@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // The age of a kept answer is counted in running time of the node, over all its
@@ -15,7 +14,7 @@ import (
 // switched off at night keeps answers a little longer.
 
 // livedRow is the row of Settings with the running time as of the last sweep.
-const livedRow = "running time"
+var livedRow = stored.Setting[int64]{ID: "running time"}
 
 // runningSeconds returns how many seconds the processes of this node have run so far, as
 // far as what is stored tells.
@@ -24,10 +23,10 @@ func (b *Book) runningSeconds(tx domain.Tx) (int64, error) {
 	defer b.mu.Unlock()
 	if !b.known {
 		var last int64
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, livedRow, &last); err != nil {
+		if _, err := livedRow.Get(tx, &last); err != nil {
 			return 0, fmt.Errorf("read how long this node has run: %w", err)
 		}
-		err := stored.Each(tx, table.Replays, domain.NodeOwner, "", func(_ string, o Outcome) error {
+		err := replaysTable.Each(tx, domain.NodeOwner, "", func(_ string, o Outcome) error {
 			last = max(last, o.Lived)
 			return nil
 		})

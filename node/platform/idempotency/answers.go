@@ -4,8 +4,6 @@ import (
 	"bytes"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -29,11 +27,11 @@ func (*Book) eventHandlers() feature.EventHandlers {
 
 // dropAnswersAbout keeps a repeated call from showing an entry that was entered in error. The call still counts as done.
 func dropAnswersAbout(tx domain.Tx, fact feature.Retracted) error {
-	return stored.Each(tx, table.Replays, domain.NodeOwner, "", func(id string, o Outcome) error {
+	return replaysTable.Each(tx, domain.NodeOwner, "", func(id string, o Outcome) error {
 		if !fact.InForce() || !bytes.Contains(o.Body, []byte(fact.Case.ID)) && !bytes.Contains(o.Body, []byte(fact.Rows[0].Key)) {
 			return nil
 		}
 		o.Body, o.Header, o.Shown = nil, nil, true
-		return tx.Put(table.Replays, domain.NodeOwner, id, o)
+		return replaysTable.Put(tx, domain.NodeOwner, id, o)
 	})
 }

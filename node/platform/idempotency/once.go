@@ -12,7 +12,9 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/concurrent"
 	"serasi/node/domain/data/auditbatch"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/data/writehook"
 )
@@ -41,6 +43,8 @@ type Outcome struct {
 	Body   []byte      `json:"body,omitempty"`
 }
 
+var replaysTable = stored.Table[Outcome]{Name: table.Replays}
+
 // A Book remembers the writes of one process and of those before it.
 type Book struct {
 	store domain.Store // in the table Replays
@@ -48,8 +52,8 @@ type Book struct {
 	up    func() time.Duration
 	boot  string // names this process among those that kept outcomes
 
-	held   sync.Map // the row ids that are taken in memory
-	within sync.Map // the *hold of each write that ReserveWithin has begun, by row id
+	held   concurrent.Map // the row ids that are taken in memory
+	within concurrent.Map // the *hold of each write that ReserveWithin has begun, by row id
 
 	mu     sync.Mutex    // guards the three below
 	before time.Duration // how long earlier processes of this node ran, once known
@@ -64,7 +68,7 @@ func New(store domain.Store, clock func() time.Time, up func() time.Duration) *B
 		began := time.Now()
 		up = func() time.Duration { return time.Since(began) }
 	}
-	return &Book{store: store, clock: clock, up: up, boot: rand.Text()}
+	return &Book{store: store, clock: clock, up: up, boot: rand.Text(), held: concurrent.NewMap(), within: concurrent.NewMap()}
 }
 
 // rowID includes the user, so that the numbers of two users never collide.
@@ -134,7 +138,7 @@ func (b *Book) Known(user domain.UserID, number string) (old Outcome, found bool
 }
 
 func (b *Book) lookUp(tx domain.Tx, user domain.UserID, number string) (old Outcome, found bool, err error) {
-	if found, err = tx.Get(table.Replays, domain.NodeOwner, rowID(user, number), &old); err != nil || !found {
+	if found, err = replaysTable.Get(tx, domain.NodeOwner, rowID(user, number), &old); err != nil || !found {
 		return old, false, err
 	}
 	lived, err := b.runningSeconds(tx)
@@ -175,7 +179,7 @@ func (b *Book) put(tx domain.Tx, id string, o Outcome) error {
 		return err
 	}
 	o.Boot, o.At, o.Lived = b.boot, b.clock(), lived
-	return tx.Put(table.Replays, domain.NodeOwner, id, o)
+	return replaysTable.Put(tx, domain.NodeOwner, id, o)
 }
 
 // Runs reports whether a write is being done at this moment.

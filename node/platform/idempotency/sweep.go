@@ -44,7 +44,7 @@ func (b *Book) Sweep(ctx context.Context) (int, error) {
 		}
 		for _, id := range old {
 			var o Outcome
-			found, err := tx.Get(table.Replays, domain.NodeOwner, id, &o)
+			found, err := replaysTable.Get(tx, domain.NodeOwner, id, &o)
 			if err == nil && found && o.expired(lived) { // else its number was taken anew meanwhile
 				n, err = n+1, tx.Delete(table.Replays, domain.NodeOwner, id)
 			}
@@ -52,7 +52,7 @@ func (b *Book) Sweep(ctx context.Context) (int, error) {
 				return err
 			}
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, livedRow, lived)
+		return livedRow.Put(tx, lived)
 	})
 	if err != nil {
 		return 0, fmt.Errorf("sweep kept answers: %w", err)
@@ -66,7 +66,7 @@ func (b *Book) expiredRows() ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		return stored.IDsWhere(tx, table.Replays, func(o Outcome) bool { return o.expired(lived) })
+		return replaysTable.IDsWhere(tx, func(o Outcome) bool { return o.expired(lived) })
 	})
 }
 
@@ -79,13 +79,13 @@ func (b *Book) tableHooks() []feature.TableHooks {
 		Search: func(domain.Tx, func(feature.Row)) error { return nil },
 		Erase: func(ctx context.Context, _ feature.Who, _ []feature.Row) error {
 			return b.store.Update(ctx, func(tx domain.Tx) error {
-				err := tx.Each(table.Replays, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+				err := replaysTable.Scan(tx, domain.NodeOwner, "", func(id string, decode func(*Outcome) error) (bool, error) {
 					var o Outcome
 					if err := decode(&o); err != nil || len(o.Body) == 0 {
 						return true, err
 					}
 					o.Body, o.Header, o.Shown = nil, nil, true
-					return true, tx.Put(table.Replays, domain.NodeOwner, id, o)
+					return true, replaysTable.Put(tx, domain.NodeOwner, id, o)
 				})
 				// A lost answer must not keep the words in the others. The erasure is repeated after the repair.
 				return feature.IgnoreDamage(err)

@@ -16,6 +16,7 @@ import (
 	"unsafe"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/table"
 )
 
@@ -33,6 +34,7 @@ type Fingerprint = [20]byte
 // View is a read transaction of the Store.
 type View interface {
 	domain.Tx
+	rowcache.History
 	// Owners yields the owners that follow after, ordered by length and then by text. The node is not among them.
 	Owners(after string, yield func(owner string, rows Fingerprint) bool) error
 	// Fingerprint covers the owner's rows in a table whose ids begin with idPrefix.
@@ -54,10 +56,14 @@ type Owner struct {
 type Source[T any] struct {
 	// Inputs is everything that the values depend on, apart from the program, the time zone and the rows
 	// that are read through the transaction. It must encode as JSON. A value may be used long after it was
-	// derived, but never at an earlier time.
+	// derived, unless it calls rowcache.Expires, but never at an earlier time.
 	Inputs any
 	// Reader returns the function that derives values in tx. That returns nil if the index needs nothing.
+	// What Reader itself reads counts for each value.
 	Reader func(tx domain.Tx) (func(Owner) (*T, error), error)
+	// Follower is told by Checkpoint.Load what each owner's value has read, under rowcache.Key{Owner: id}. Its Begin must
+	// have been called. It may be nil.
+	Follower *rowcache.Follower
 
 	// Add and Failed are called by Checkpoint.Load, one call at a time and in no order.
 	Add    func(owner string, value *T)
@@ -71,11 +77,14 @@ type Part struct {
 	reader func(domain.Tx) (deriveFunc, error)
 	add    func(owner string, r result)
 	adding sync.Mutex
+
+	follower *rowcache.Follower
 }
 
 // A result is what a Part derived from one owner.
 type result struct {
 	value unsafe.Pointer // the *T of its Source
+	reads rowcache.Reads
 	err   error
 }
 
@@ -87,7 +96,7 @@ func (s Source[T]) Part() *Part {
 		derive, err := s.Reader(tx)
 		return func(o Owner) result {
 			value, err := derive(o)
-			return result{unsafe.Pointer(value), err}
+			return result{value: unsafe.Pointer(value), err: err}
 		}, err
 	}
 	add := func(owner string, r result) {
@@ -97,14 +106,5 @@ func (s Source[T]) Part() *Part {
 			s.Add(owner, (*T)(r.value))
 		}
 	}
-	return &Part{inputs: s.Inputs, codec: codecOf(reflect.TypeFor[*T](), nil), reader: reader, add: add}
-}
-
-// HasRows reports whether an owner has a row in a table. It decodes nothing.
-func HasRows(tx domain.Tx, t table.Name, owner string) (found bool, err error) {
-	err = tx.Each(t, owner, "", func(string, func(any) error) (bool, error) {
-		found = true
-		return false, nil
-	})
-	return found, err
+	return &Part{inputs: s.Inputs, codec: codecOf(reflect.TypeFor[*T](), nil), reader: reader, add: add, follower: s.Follower}
 }

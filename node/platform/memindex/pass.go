@@ -11,7 +11,7 @@ import (
 	"unsafe"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/rowcache"
 )
 
 // batchSize is how many owners share a view. Short views let the database grow and reuse pages meanwhile.
@@ -73,16 +73,21 @@ type worker struct {
 	batch    []batchItem
 	view     View
 	now      time.Time
-	readSets map[readSet]Fingerprint
-	derivers []deriveFunc // nil until they are needed
-	tx       trackingTx   // which the derivers read through
-	setUp    trackingTx   // tx as it was before any owner
+	readSets map[string]Fingerprint // by rowcache.Reads.OthersID
+	derivers []deriver              // nil until they are needed
+	focused  ownerView              // which the derivers read through
 	counts   Stats
+}
+
+// A deriver derives the values of one part.
+type deriver struct {
+	tx     *rowcache.Tracker
+	derive deriveFunc
 }
 
 func (w *worker) nextBatch() error {
 	w.batch, w.records, w.output.data = w.batch[:0], w.records[:0], w.output.data[:0]
-	w.readSets, w.derivers, w.counts, w.now = map[readSet]Fingerprint{}, nil, Stats{}, w.Clock()
+	w.readSets, w.derivers, w.counts, w.now = map[string]Fingerprint{}, nil, Stats{}, w.Clock()
 
 	// No worker waits for another inside a view: a database that grows waits for all views, and blocks new ones.
 	w.taking.Lock()
@@ -96,6 +101,9 @@ func (w *worker) nextBatch() error {
 		taken()
 		for i := 0; i < len(w.batch) && err == nil; i++ {
 			err = w.resolve(&w.batch[i])
+		}
+		if err == nil && w.loading {
+			w.tellFollowers()
 		}
 		return err
 	})
@@ -131,6 +139,17 @@ func (w *worker) take(owner string, rows Fingerprint) (more bool) {
 	return len(w.batch) < batchSize
 }
 
+func (w *worker) tellFollowers() {
+	for i, part := range w.parts {
+		if part.follower == nil {
+			continue
+		}
+		for _, item := range w.batch {
+			part.follower.Note(w.view, rowcache.Key{Owner: item.owner}, item.results[i].reads)
+		}
+	}
+}
+
 func (w *worker) addToParts() {
 	for i, part := range w.parts {
 		part.adding.Lock()
@@ -151,7 +170,7 @@ func (w *worker) resolve(item *batchItem) error {
 	w.counts.Derived++
 	w.derive(item)
 	failed := slices.ContainsFunc(item.results, func(r result) bool { return r.err != nil })
-	if w.out == nil || failed || w.tx.scanned {
+	if w.out == nil || failed {
 		return nil
 	}
 	return w.emitDerived(item)
@@ -167,9 +186,16 @@ func (w *worker) reuse(item *batchItem) bool {
 	if !bytes.Equal(d.take(uint64(len(item.rows))), item.rows[:]) {
 		return false
 	}
-	others, err := w.fingerprintOf(readSet(d.text()))
-	if err != nil || !bytes.Equal(d.take(uint64(len(others))), others[:]) {
-		return false
+	for i := range w.parts {
+		reads := &item.results[i].reads
+		readsCodec.decode(d, unsafe.Pointer(reads))
+		others, err := w.fingerprintOf(*reads)
+		if err != nil {
+			return false
+		}
+		if reads.HasExpired(w.now) || !bytes.Equal(d.take(uint64(len(others))), others[:]) {
+			return false
+		}
 	}
 	if !w.loading {
 		return true
@@ -180,13 +206,13 @@ func (w *worker) reuse(item *batchItem) bool {
 	return !d.malformed && len(d.data) == 0
 }
 
-func (w *worker) fingerprintOf(set readSet) (Fingerprint, error) {
-	if known, ok := w.readSets[set]; ok {
+func (w *worker) fingerprintOf(reads rowcache.Reads) (Fingerprint, error) {
+	if known, ok := w.readSets[reads.OthersID()]; ok {
 		return known, nil
 	}
-	sum, err := set.fingerprint(w.view)
+	sum, err := fingerprintOf(w.view, reads)
 	if err == nil {
-		w.readSets[set] = sum
+		w.readSets[reads.OthersID()] = sum
 	}
 	return sum, err
 }
@@ -195,46 +221,52 @@ func (w *worker) derive(item *batchItem) {
 	if w.derivers == nil {
 		w.setUpDerivers()
 	}
-	w.tx = w.setUp
-	w.tx.owner = item.owner
+	w.focused = ownerView{View: w.view, owner: item.owner}
 	w.view.Focus(item.owner)
 	owner := Owner{ID: item.owner, Case: new(domain.Case)}
-	isCase, err := w.view.Get(table.Cases, item.owner, item.owner, owner.Case)
+	isCase, err := domain.CasesTable.Get(w.view, item.owner, item.owner, owner.Case)
 	if !isCase {
 		owner.Case = nil
 	}
-	for i, derive := range w.derivers {
-		item.results[i] = result{err: err}
+	for i, d := range w.derivers {
+		r := result{err: err}
 		if err == nil {
-			item.results[i] = derive(owner)
+			reads := d.tx.Run(rowcache.Key{Owner: item.owner}, func() { r = d.derive(owner) })
+			r.reads = reads
 		}
+		item.results[i] = r
 	}
 }
 
 func (w *worker) setUpDerivers() {
-	w.tx = trackingTx{Tx: w.view}
+	w.focused = ownerView{View: w.view}
 	for _, part := range w.parts {
-		derive, err := part.reader(&w.tx)
+		tx := rowcache.Track(&w.focused)
+		derive, err := part.reader(tx)
 		if err != nil { // the other parts can go on
 			derive = func(Owner) result { return result{err: err} }
 		}
-		w.derivers = append(w.derivers, derive)
+		w.derivers = append(w.derivers, deriver{tx, derive})
 	}
-	w.setUp = w.tx
 }
 
 func (w *worker) emitDerived(item *batchItem) error {
-	set := readSetOf(w.tx.reads)
-	others, err := w.fingerprintOf(set)
-	if err != nil {
-		return err
-	}
 	e := &w.record
 	e.data, e.unsupported = e.data[:0], false
 	e.number(uint64(w.now.Unix()))
 	e.data = append(e.data, item.rows[:]...)
-	e.text(string(set))
-	e.data = append(e.data, others[:]...)
+	for i := range w.parts {
+		reads := &item.results[i].reads
+		others, err := w.fingerprintOf(*reads)
+		if errors.Is(err, errWholeTable) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		readsCodec.encode(e, unsafe.Pointer(reads))
+		e.data = append(e.data, others[:]...)
+	}
 	for i, part := range w.parts {
 		part.codec.encode(e, unsafe.Pointer(&item.results[i].value))
 	}

@@ -5,11 +5,14 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/table"
 )
 
@@ -18,7 +21,7 @@ import (
 //
 //   - when it was derived, in Unix seconds;
 //   - the fingerprint of the owner's rows;
-//   - the list of other rows that were read (a readSet), and one fingerprint of them all;
+//   - for each part, what it read (rowcache.Reads), and one fingerprint of the other rows among that;
 //   - the value of each part.
 
 // maxRecord bounds the bytes of a record. A larger one is not written.
@@ -66,29 +69,14 @@ func (r *recordReader) appendRecord(to []byte, owner string) []byte {
 	return to
 }
 
-// A rowRange names the rows of an owner in a table whose ids have a prefix. There may be none.
-type rowRange struct {
-	table           table.Name
-	owner, idPrefix string
-}
-
-// A readSet is an encoded list of rowRange. Most owners have the same one.
-type readSet string
-
-func readSetOf(ranges []rowRange) readSet {
-	var e encoder
-	for _, r := range ranges {
-		e.text(string(r.table))
-		e.text(r.owner)
-		e.text(r.idPrefix)
-	}
-	return readSet(e.data)
-}
-
-func (s readSet) fingerprint(view View) (Fingerprint, error) {
+// fingerprintOf covers the rows that a value has read beside those of its owner.
+func fingerprintOf(view View, reads rowcache.Reads) (Fingerprint, error) {
 	all := sha256.New()
-	for d := (decoder{data: []byte(s)}); len(d.data) > 0; {
-		one, err := view.Fingerprint(table.Name(d.text()), d.text(), d.text())
+	for r := range reads.Others {
+		if r.Owner == rowcache.AnyOwner {
+			return Fingerprint{}, errWholeTable
+		}
+		one, err := view.Fingerprint(r.Table, r.Owner, r.Prefix)
 		if err != nil {
 			return Fingerprint{}, err
 		}
@@ -97,37 +85,29 @@ func (s readSet) fingerprint(view View) (Fingerprint, error) {
 	return Fingerprint(all.Sum(nil)), nil
 }
 
-// A trackingTx notes which rows are read beside those of one owner.
-type trackingTx struct {
-	domain.Tx
-	owner   string // empty while the readers are set up
-	reads   []rowRange
-	scanned bool // a whole table was read, which no fingerprint covers
+var errWholeTable = errors.New("no fingerprint covers a whole table")
 
-	// person is the owner's, once it was read. Each part asks for it, and decoding is the dearest step of a pass.
+var readsCodec = codecOf(reflect.TypeFor[rowcache.Reads](), nil)
+
+// An ownerView decodes the person of one owner only once. Each part asks for it, and decoding is the dearest step of a pass.
+type ownerView struct {
+	View
+	owner  string // empty while the readers are set up
 	person domain.Person
 }
 
-func (tx *trackingTx) note(r rowRange) {
-	own := r.owner == tx.owner && r.owner != domain.NodeOwner
-	if !own && !slices.Contains(tx.reads, r) {
-		tx.reads = append(tx.reads, r)
-	}
-}
-
-func (tx *trackingTx) Get(t table.Name, owner, id string, into any) (bool, error) {
-	tx.note(rowRange{t, owner, id})
+func (tx *ownerView) Get(t table.Name, owner, id string, into any) (bool, error) {
 	if p, ok := into.(*domain.Person); ok && t == table.Persons && owner == tx.owner {
 		return tx.ownPerson(id, p)
 	}
-	return tx.Tx.Get(t, owner, id, into)
+	return tx.View.Get(t, owner, id, into)
 }
 
 // ownPerson gives each caller a copy, which it may change.
-func (tx *trackingTx) ownPerson(id string, into *domain.Person) (bool, error) {
+func (tx *ownerView) ownPerson(id string, into *domain.Person) (bool, error) {
 	if id == "" || id != string(tx.person.ID) {
 		var read domain.Person
-		if found, err := tx.Tx.Get(table.Persons, tx.owner, id, &read); err != nil || !found {
+		if found, err := domain.PersonsTable.Get(tx.View, tx.owner, id, &read); err != nil || !found {
 			return found, err
 		}
 		tx.person = read
@@ -135,19 +115,4 @@ func (tx *trackingTx) ownPerson(id string, into *domain.Person) (bool, error) {
 	*into = tx.person
 	into.Claims, into.Cases = slices.Clone(into.Claims), slices.Clone(into.Cases)
 	return true, nil
-}
-
-func (tx *trackingTx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
-	tx.note(rowRange{table: t, owner: owner})
-	return tx.Tx.Each(t, owner, from, f)
-}
-
-func (tx *trackingTx) Last(t table.Name, owner string) (string, error) {
-	tx.note(rowRange{table: t, owner: owner})
-	return tx.Tx.Last(t, owner)
-}
-
-func (tx *trackingTx) All(t table.Name, f func(string, string, func(any) error) (bool, error)) error {
-	tx.scanned = true
-	return tx.Tx.All(t, f)
 }

@@ -43,7 +43,7 @@ func (v *view) All(t table.Name, f func(string, string, func(any) error) (bool, 
 
 // onlyInMemory lists the rows of t that the file does not have at all.
 func (v *view) onlyInMemory(t table.Name) (fresh []*item) {
-	v.mem.AscendGreaterOrEqual(slotOf(&item{key: string(rune(inRows))}), func(it slot) bool {
+	treeOf(v.mem).Ascend(slotOf(&item{key: string(rune(inRows))}), func(it slot) bool {
 		if rt, _, _ := partsOfKey(it.key[1:]); rt == t && !it.deletes() && v.seeker.rows.Get([]byte(it.key[1:])) == nil {
 			fresh = append(fresh, it.item)
 		}

@@ -198,9 +198,6 @@ func (b *backup) rows(ctx context.Context, w io.Writer) (files []fileFrame, err 
 		return nil, err
 	}
 	head := header{Node: b.info.Node, Made: b.info.Made, Schema: map[table.Name]byte{}, Lacks: b.info.Lacks}
-	for t := range b.db.cfg.Migrate {
-		head.Schema[t] = b.db.cfg.schema(t)
-	}
 	if err := b.out.json(frameHeader, head); err != nil {
 		return nil, err
 	}

@@ -133,7 +133,7 @@ func TestBackupAndRestore(t *testing.T) {
 			t.Errorf("%v was in the backup", at)
 		}
 	}
-	mark, found := get[store.Restored](t, db, table.Settings, "", store.RestoredID)
+	mark, found := get[store.Restored](t, db, table.Settings, "", store.RestoredRow.ID)
 	if !found || !mark.Backup.Equal(s.info.Made) || mark.At.Before(mark.Backup) || mark.Digest != s.info.Digest {
 		t.Errorf("mark %+v, %v", mark, found)
 	}

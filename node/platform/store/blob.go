@@ -36,6 +36,7 @@ type blobs struct {
 	partials map[string]bool
 	suspects map[string]bool // see Documents.Suspects
 	removed  map[string]bool // on purpose, in this run
+	unnamed  map[string]bool // the blobs that no batch may have named yet; nil until the folder has been listed
 
 	alarm chan struct{}
 }
@@ -83,6 +84,7 @@ func (db *DB) PutBlob(ctx context.Context, owner string, r io.Reader) (name stri
 	if err != nil {
 		return "", 0, "", err
 	}
+	db.blobs.noteWritten(name)
 	return name, size, hex.EncodeToString(hash.Sum(nil)), nil
 }
 

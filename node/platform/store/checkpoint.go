@@ -276,8 +276,8 @@ func (db *DB) startCheckpoint() {
 	done := make(chan error, 1)
 	db.journals.moving, db.journals.goal = done, goal
 	go func() {
-		items := make([]*item, 0, all.Len())
-		all.Ascend(func(it slot) bool {
+		items := make([]*item, 0, treeOf(all).Len())
+		treeOf(all).Scan(func(it slot) bool {
 			items = append(items, it.item)
 			return true
 		})
@@ -316,9 +316,9 @@ func (db *DB) endCheckpoint(err error) error {
 	}
 	db.journals.movedTo = db.journals.goal
 	rest := newMemory() // most of it goes: what stays is less work than what leaves
-	db.memory.Ascend(func(it slot) bool {
+	treeOf(db.memory).Scan(func(it slot) bool {
 		if it.seq > db.journals.goal {
-			rest.ReplaceOrInsert(it)
+			treeOf(rest).Set(it)
 		}
 		return true
 	})
@@ -327,7 +327,7 @@ func (db *DB) endCheckpoint(err error) error {
 }
 
 // publish makes m what views see above the file.
-func (db *DB) publish(m *memory) {
+func (db *DB) publish(m memory) {
 	db.fileMu.Lock()
 	db.memory = m
 	db.moment++

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"math"
 	"strconv"
 	"time"
 
@@ -44,11 +43,6 @@ type Vault interface {
 	Forget()
 }
 
-// A Migration turns the JSON of a row of one schema version into the next. It
-// must be pure: it runs each time an old row is read, until that row is written
-// again.
-type Migration func(row []byte) ([]byte, error)
-
 // Config says where and how a node stores. Dir and Vault are needed; a zero
 // value elsewhere is the usual choice.
 type Config struct {
@@ -56,9 +50,6 @@ type Config struct {
 	Vault Vault
 	Node  string // written into backups; Restore refuses those of another node
 
-	// Migrate lists the steps of each table that ever changed: a table with n
-	// steps is at schema version n+1. Steps are only ever added.
-	Migrate map[table.Name][]Migration
 	// NoBackup reports rows that no backup may hold, such as sealing keys. Give
 	// such a row an owner of its own, so that its data key stays out as well.
 	NoBackup func(t table.Name, owner, id string) bool
@@ -111,11 +102,6 @@ func (c Config) Check() error {
 	} {
 		if n < 0 {
 			errs = append(errs, fmt.Errorf("store: %s is negative", name))
-		}
-	}
-	for t, steps := range c.Migrate {
-		if len(steps) >= math.MaxUint8 {
-			errs = append(errs, fmt.Errorf("store: table %s has more schema versions than fit a byte", t))
 		}
 	}
 	return errors.Join(errs...)

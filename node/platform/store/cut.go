@@ -249,19 +249,19 @@ func (c *cutting) isLost(owner string, key, value []byte) bool {
 	return c.v.stored(inKeys, c.v.stored(inRows, ownerKey(owner))) == nil
 }
 
-// changedDocuments looks at the folder after the view began, and a blob is there before its row.
+// changedDocuments looks for new blobs after the view began, and a blob is there before its row.
 func (c *cutting) changedDocuments(named map[string]bool) error {
-	names, err := c.v.db.blobNames()
-	if err != nil {
-		return err
-	}
-	for name := range named {
-		if _, there := slices.BinarySearch(names, name); !there && c.v.db.blobs.wasRemoved(name) { // else it is lost
+	for _, name := range c.v.db.blobs.removedAmong(named) { // one that is missing for any other reason is lost, and stays named
+		if !c.v.db.HasBlob(name) {
 			c.text.add(entryDropped, []byte(name))
 			c.cut.Dropped = append(c.cut.Dropped, name)
 		}
 	}
-	fresh, err := c.v.db.blobsByKey(slices.DeleteFunc(names, func(name string) bool { return named[name] }))
+	names, err := c.v.db.unnamedBlobs(named)
+	if err != nil {
+		return err
+	}
+	fresh, err := c.v.db.blobsByKey(names)
 	for _, no := range slices.Sorted(maps.Keys(fresh)) {
 		for _, name := range fresh[no] {
 			if c.v.stored(inKeys, keyNo(no)) != nil { // else it was erased, or its key is younger than the view
@@ -277,6 +277,7 @@ func (db *DB) ForgetChanges(ctx context.Context) error {
 	return db.runExclusive(ctx, func() error {
 		db.changes.forget(Point{db.journals.seq, db.Stats().KeyEpoch})
 		db.blobs.forgetRemoved()
+		db.RelistDocuments()
 		return nil
 	})
 }

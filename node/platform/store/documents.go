@@ -123,6 +123,7 @@ func (d Documents) Replace(ctx context.Context, name, owner string, sealed io.Re
 		return false, fileErr(err)
 	}
 	d.acquit(name)
+	d.db.blobs.noteWritten(name)
 	d.db.cfg.Repaired(blobFolder)
 	return true, nil
 }

@@ -60,6 +60,7 @@ func (db *DB) dropFile(path string) error {
 	if name := filepath.Base(path); isBlobName(name) {
 		db.blobs.removed[name] = true
 		delete(db.blobs.suspects, name)
+		delete(db.blobs.unnamed, name)
 	}
 	if held {
 		db.blobs.dropped = append(db.blobs.dropped, path)

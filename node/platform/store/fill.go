@@ -30,7 +30,7 @@ type Filled struct {
 // FillGaps gives db the rows that it has lost, as source has them, and ends its Damage. Source is a store that was
 // restored from a backup or a copy of db. Every row that db has stays as it is, and no erased owner returns.
 // Nobody else may use db meanwhile, and it must be opened again afterwards.
-// If the source may be older than the lost rows, it also leaves the row RestoredID, as Restore does, and marks
+// If the source may be older than the lost rows, it also leaves the row RestoredRow, as Restore does, and marks
 // each damaged case as restorestate.Unchecked in the same transaction.
 func FillGaps(ctx context.Context, db, source *DB, mayBeOlder bool) (Filled, error) {
 	if source.Damage() != nil {
@@ -153,12 +153,12 @@ func (f *filling) addRow(from *view, name, value []byte, key dataKey) error {
 
 func (f *filling) markDamagedCases() error {
 	var source Restored
-	if _, err := f.source.Get(table.Settings, domain.NodeOwner, RestoredID, &source); err != nil {
+	if _, err := RestoredRow.Get(f.source, &source); err != nil {
 		return err
 	}
 	db := f.live.db
 	for owner := range f.damaged {
-		name := rowKey(table.Settings, domain.NodeOwner, restorestate.UncheckedRow+owner)
+		name := rowKey(table.Settings, domain.NodeOwner, restorestate.UncheckedRow.ID+owner)
 		if !f.willHave(owner, rowKey(table.Cases, owner, owner)) || f.willHave(domain.NodeOwner, name) {
 			continue
 		}
@@ -166,7 +166,7 @@ func (f *filling) markDamagedCases() error {
 		if err != nil {
 			return err
 		}
-		sealed, _ := sealRow(db.pack, f.nodeKey.box, rowHead{db.cfg.schema(table.Settings), f.nodeKey.no}, name, text, nil)
+		sealed, _ := sealRow(db.pack, f.nodeKey.box, rowHead{rowVersion, f.nodeKey.no}, name, text, nil)
 		f.add(inRows, name, sealed)
 		f.Unchecked++
 	}
@@ -179,7 +179,7 @@ func (f *filling) willHave(owner string, name []byte) bool {
 }
 
 func (f *filling) isLost(owner string, name []byte) bool {
-	if bytes.Equal(name, rowKey(table.Settings, domain.NodeOwner, RestoredID)) {
+	if bytes.Equal(name, rowKey(table.Settings, domain.NodeOwner, RestoredRow.ID)) {
 		return f.mayBeOlder
 	}
 	return f.live.mayLack(owner, name, keyAfter(name)) && f.live.stored(inRows, name) == nil

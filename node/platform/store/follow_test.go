@@ -6,13 +6,14 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/stored"
 )
 
 func TestKeptRowsAreThoseOfTheView(t *testing.T) {
 	db, _ := fresh(t)
 	var kept rowcache.Rows[int]
 	has := func(tx domain.Tx, want string) error {
-		list, err := kept.All(tx, "users")
+		list, err := kept.All(tx, stored.ReadOnly[int]{Name: "users"})
 		got := []int{}
 		for _, n := range list {
 			got = append(got, *n)

@@ -2,7 +2,6 @@ package store_test
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -66,7 +65,7 @@ func TestAnOlderFileTakesTodaysFormat(t *testing.T) {
 }
 
 func goldenOpens(t *testing.T, dir string) {
-	db := openGolden(t, dir, nil)
+	db := open(t, goldenConfig(t, copyDir(t, dir)))
 	if got, found := get[domain.Case](t, db, table.Cases, "c1", "c1"); !found || got.Need != goldenCase.Need {
 		t.Errorf("case: %v %+v", found, got)
 	}
@@ -90,55 +89,14 @@ func goldenOpens(t *testing.T, dir string) {
 	}
 }
 
-// TestMigration opens the same old store with a program whose notes have come
-// two schema versions further.
-func TestMigration(t *testing.T) {
-	rename := func(from, to string) store.Migration {
-		return func(row []byte) ([]byte, error) {
-			m := map[string]any{}
-			if err := json.Unmarshal(row, &m); err != nil {
-				return nil, err
-			}
-			m[to] = m[from]
-			delete(m, from)
-			return json.Marshal(m)
-		}
-	}
-	steps := []store.Migration{rename("text", "words"), rename("words", "isi")}
-	dir := copyDir(t, "testdata/golden/store-1")
-	c := goldenConfig(t, dir)
-	c.Migrate = map[table.Name][]store.Migration{table.Notes: steps}
-	db, err := store.Open(c)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if note, _ := get[map[string]string](t, db, table.Notes, "c1", "old"); note["isi"] != "hadir" || len(note) != 1 {
-		t.Errorf("migrated to %v", note)
-	}
-	put(t, db, table.Notes, "c1", "new", map[string]string{"isi": "baru"})
-	if note, _ := get[map[string]string](t, db, table.Notes, "c1", "new"); note["isi"] != "baru" {
-		t.Errorf("a new row was migrated to %v", note)
-	}
-	mustBeSound(t, db)
-	if err := db.Close(); err != nil {
-		t.Fatal(err)
-	}
-	for behind := range steps {
-		c := goldenConfig(t, dir)
-		c.Migrate = map[table.Name][]store.Migration{table.Notes: steps[:behind]}
-		if _, err := store.Open(c); err == nil || !errors.Is(err, domain.Conflict) || !strings.Contains(err.Error(), "newer program") {
-			t.Errorf("a program with %d of %d steps: %v", behind, len(steps), err)
-		}
-	}
-	bad := goldenConfig(t, copyDir(t, "testdata/golden/store-1"))
-	bad.Migrate = map[table.Name][]store.Migration{table.Notes: {func([]byte) ([]byte, error) { return nil, errors.New("no") }}}
-	db = open(t, bad)
-	err = db.View(func(tx domain.Tx) error {
-		_, err := tx.Get(table.Notes, "c1", "old", new(any))
-		return err
+func TestAFileWithANewerSchemaVersionIsRefused(t *testing.T) {
+	dir := copyDir(t, "testdata/golden/store-1") // without marks, which would show the edit as damage
+	withFile(t, dir, func(tx *bbolt.Tx) error {
+		return tx.Bucket([]byte("meta")).Put([]byte("schema/"+table.Notes), []byte{2})
 	})
-	if err == nil {
-		t.Error("a migration failed unseen")
+	_, err := store.Open(goldenConfig(t, dir))
+	if !errors.Is(err, domain.Conflict) || !strings.Contains(err.Error(), "newer program") {
+		t.Errorf("a file whose notes have schema version 2: %v", err)
 	}
 }
 
@@ -151,13 +109,6 @@ func goldenConfig(t *testing.T, dir string) store.Config {
 	c := golden()
 	c.Dir, c.Vault = dir, openVault(t, dir, root)
 	return c
-}
-
-func openGolden(t *testing.T, dir string, migrate map[table.Name][]store.Migration) *store.DB {
-	t.Helper()
-	c := goldenConfig(t, copyDir(t, dir))
-	c.Migrate = migrate
-	return open(t, c)
 }
 
 func makeGolden(t *testing.T, dir string) {

@@ -42,10 +42,15 @@ type tableHistory struct {
 	writes   []write
 }
 
+// A write stands for one or more writes of a row.
 type write struct {
-	moment uint64
-	key    string // as rowKey or ownerKey make it
+	first, moment uint64 // of the first and the last
+	key           string // as rowKey or ownerKey make it
 }
+
+// lookBack is among how many of the latest writes a new one finds its row, and replaces that entry. So a row that each request
+// writes, such as the head of the audit trail, does not push the other settings out of the history.
+const lookBack = 8
 
 func (h *history) of(t table.Name) *tableHistory {
 	if h.tables[t] == nil {
@@ -58,10 +63,15 @@ func (t *tableHistory) add(moment uint64, key string) {
 	if t.last = moment; !t.followed {
 		return
 	}
+	first, recent := moment, max(0, len(t.writes)-lookBack)
+	if at := slices.IndexFunc(t.writes[recent:], func(w write) bool { return w.key == key }); at >= 0 {
+		first = t.writes[recent+at].first
+		t.writes = slices.Delete(t.writes, recent+at, recent+at+1)
+	}
 	if len(t.writes) == 2*historyLength {
 		t.from, t.writes = t.writes[historyLength-1].moment, slices.Clone(t.writes[historyLength:])
 	}
-	t.writes = append(t.writes, write{moment, key})
+	t.writes = append(t.writes, write{first, moment, key})
 }
 
 // noteCommit must be called before a view can show the moment.
@@ -97,7 +107,7 @@ func (h *history) since(name table.Name, moment uint64) (writes []write, complet
 		t.followed, t.from = true, max(t.last, h.shredded)
 	}
 	first := sort.Search(len(t.writes), func(i int) bool { return t.writes[i].moment > moment })
-	return t.writes[first:], moment >= t.from
+	return slices.Clone(t.writes[first:]), moment >= t.from
 }
 
 // partsOfKey is splitKey for a key that this process made: it checks and copies nothing.
@@ -116,7 +126,7 @@ func (v *view) WrittenSince(t table.Name, moment uint64, f func(owner, id string
 		return false
 	}
 	for _, w := range writes {
-		if w.moment <= v.moment {
+		if w.first <= v.moment {
 			_, owner, id := partsOfKey(w.key)
 			f(owner, id)
 		}

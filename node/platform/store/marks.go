@@ -187,8 +187,8 @@ func (db *DB) upgrade(tx *bbolt.Tx) error {
 	if err := putFormat(meta); err != nil {
 		return err
 	}
-	if err := raiseSchemas(&db.cfg, meta); err != nil || marked {
-		return err
+	if marked {
+		return nil
 	}
 	type renewal struct{ key, value []byte }
 	var renewed []renewal

@@ -3,7 +3,7 @@ package store
 import (
 	"encoding/binary"
 
-	"github.com/google/btree"
+	"github.com/tidwall/btree"
 
 	"serasi/node/domain/data/table"
 )
@@ -33,10 +33,16 @@ const (
 
 var buckets = map[byte][]byte{inKeys: keysBucket, inMeta: metaBucket, inRows: rowsBucket}
 
-// memory holds the items between journal and file, in order. Clone is cheap and
-// keeps what it was made of: an update works on a clone that is thrown away if
+// memory holds the items between journal and file, in order. A clone is cheap and
+// keeps what it was made of: an update works on a copy that is thrown away if
 // it fails, and a view reads one that nobody changes.
-type memory = btree.BTreeG[slot]
+//
+// The field hides the type of the tree, whose 170 functions would otherwise be compiled in every package that mentions a DB.
+type memory struct{ tree any }
+
+func treeOf(m memory) *btree.BTreeG[slot] { return m.tree.(*btree.BTreeG[slot]) }
+
+func (m memory) clone() memory { return memory{treeOf(m).Copy()} }
 
 // A slot holds an item in memory. The beginning of the key decides most comparisons, without a look
 // at the item.
@@ -51,8 +57,10 @@ func slotOf(it *item) slot {
 	return slot{binary.BigEndian.Uint64(first[:]), it}
 }
 
-func newMemory() *memory {
-	return btree.NewG(12, func(a, b slot) bool { return a.begins < b.begins || a.begins == b.begins && a.key < b.key })
+// newMemory returns a tree without locks. Only the writer changes or copies one, and a reader reads nothing that Copy writes.
+func newMemory() memory {
+	less := func(a, b slot) bool { return a.begins < b.begins || a.begins == b.begins && a.key < b.key }
+	return memory{btree.NewBTreeGOptions(less, btree.Options{Degree: 12, NoLocks: true})}
 }
 
 func inBucket(letter byte, key []byte) string {

@@ -116,8 +116,7 @@ func (o opener) readMeta(found *survey) (format byte, err error) {
 	if len(epoch) != 8 || len(found.metaValue(formatKey)) != 1 {
 		return 0, fmt.Errorf("store: the file names no format or key epoch: %w", ErrDamaged)
 	}
-	stale, err := checkMeta(&db.cfg, found)
-	if err != nil {
+	if err := checkMeta(found); err != nil {
 		return 0, err
 	}
 	if _, err := db.cfg.Vault.Settle(binary.BigEndian.Uint64(epoch)); err != nil {
@@ -125,7 +124,7 @@ func (o opener) readMeta(found *survey) (format byte, err error) {
 	}
 	format = found.metaValue(formatKey)[0]
 	db.figures.note(func(s *Stats) { s.KeyEpoch = binary.BigEndian.Uint64(epoch) })
-	db.outdated = stale || format < Format
+	db.outdated = format < Format
 	return format, nil
 }
 
@@ -142,30 +141,20 @@ func (o opener) readSeal(found *survey, wrapped []byte) (err error) {
 	return err
 }
 
-// checkMeta refuses what a newer program wrote. It reports whether this program
-// is newer than the file.
-func checkMeta(c *Config, found *survey) (stale bool, err error) {
+// checkMeta refuses what a newer program wrote.
+func checkMeta(found *survey) error {
 	f := found.metaValue(formatKey)
 	hasDamage := f[0] == formatWithDamage && found.metaValue(damageKey) != nil
 	if f[0] == 0 || f[0] > Format && !hasDamage {
-		return false, fmt.Errorf("store: the file has format %v, this program knows %d: %w", f, Format, errNewer)
+		return fmt.Errorf("store: the file has format %v, this program knows %d: %w", f, Format, errNewer)
 	}
-	known := map[table.Name]byte{}
 	for k, v := range found.metaRows() {
 		name, isSchema := bytes.CutPrefix(k, schemaStart)
-		if !isSchema {
-			continue
+		if isSchema && (len(v) != 1 || v[0] > rowVersion) {
+			return fmt.Errorf("store: table %s has schema version %v, this program knows %d: %w", name, v, rowVersion, errNewer)
 		}
-		t := table.Name(name)
-		if len(v) != 1 || v[0] > c.schema(t) {
-			return false, fmt.Errorf("store: table %s has schema version %v, this program knows %d: %w", t, v, c.schema(t), errNewer)
-		}
-		known[t] = v[0]
 	}
-	for t := range c.Migrate {
-		stale = stale || known[t] < c.schema(t)
-	}
-	return stale, nil
+	return nil
 }
 
 // loadCachedMeta reads the next key number and the tables with rows of cases, once the

@@ -63,7 +63,7 @@ type DB struct {
 
 	fileMu sync.RWMutex // guards file, memory and moment for readers; only the writer changes them
 	file   *bbolt.DB    // compaction replaces it
-	memory *memory      // what only the journal has; never changed once it is here
+	memory memory       // what only the journal has; never changed once it is here
 	moment uint64       // grows whenever memory is published
 
 	sums   atomic.Pointer[pages.Sums] // of the last commit to file
@@ -313,7 +313,7 @@ var (
 	epochKey    = []byte("epoch")    // key epoch that all keys are wrapped in
 	seqKey      = []byte("seq")      // last commit that is in the file; later ones are in the journal
 	looseKey    = []byte("loose")    // the file holds what was shredded, until it is compacted
-	schemaStart = []byte("schema/")  // table -> highest schema version written
+	schemaStart = []byte("schema/")  // table -> highest schema version, which only a newer program writes
 	ownedStart  = []byte("of-case/") // tables that have rows of cases
 )
 
@@ -344,21 +344,7 @@ func writeMeta(c *Config, tx *bbolt.Tx, epoch uint64) error {
 	if err := meta.Put(formatKey, []byte{Format}); err != nil {
 		return err
 	}
-	if err := meta.Put(epochKey, binary.BigEndian.AppendUint64(nil, epoch)); err != nil {
-		return err
-	}
-	return raiseSchemas(c, meta)
-}
-
-// raiseSchemas writes that rows may now be of this program's schema versions.
-func raiseSchemas(c *Config, meta *bbolt.Bucket) error {
-	for t := range c.Migrate {
-		key := append(append([]byte{}, schemaStart...), t...)
-		if err := meta.Put(key, []byte{c.schema(t)}); err != nil {
-			return fmt.Errorf("store: %w", err)
-		}
-	}
-	return nil
+	return meta.Put(epochKey, binary.BigEndian.AppendUint64(nil, epoch))
 }
 
 // Exists reports whether there is a store in dir.

@@ -20,6 +20,8 @@ import (
 // A packet is a file that its writer has sealed already: the store keeps it as
 // it is, under the name the caller gives: up to 100 of a-z, 0-9, - and _.
 
+// A packet is only a copy on its way, so it is never synced. A power cut can leave it empty or damaged. Its sender
+// then finds another digest and seals it again, and its recipient cannot decrypt it and fetches it again.
 const partSuffix = ".part"
 
 func checkPacketName(name string) error {
@@ -37,18 +39,24 @@ func checkPacketName(name string) error {
 func (db *DB) packetPath(name string) string { return filepath.Join(db.path(packFolder), name) }
 
 // PutPacket keeps what r holds under name, in place of what was there, and
-// returns its size and SHA-256 when it is durable. Longer than Config.MaxPacket
-// is Invalid.
+// returns its size and SHA-256. Longer than Config.MaxPacket is Invalid.
 func (db *DB) PutPacket(ctx context.Context, name string, r io.Reader) (size int64, digest string, err error) {
 	if err := errors.Join(checkPacketName(name), db.roomLeft()); err != nil {
 		return 0, "", err
 	}
+	file, err := durable.Create(db.packetPath(name))
+	if err != nil {
+		return 0, "", fileErr(err)
+	}
+	defer file.Discard()
 	hash := sha256.New()
-	err = db.writeFile(db.path(packFolder), name, func(w io.Writer) (err error) {
-		size, err = copyUpTo(ctx, io.MultiWriter(w, hash), r, db.cfg.MaxPacket)
-		return err
-	})
-	return size, hex.EncodeToString(hash.Sum(nil)), err
+	if size, err = copyUpTo(ctx, io.MultiWriter(file, hash), r, db.cfg.MaxPacket); err != nil {
+		return 0, "", fileErr(err)
+	}
+	if err := file.CommitUnsynced(); err != nil {
+		return 0, "", fileErr(err)
+	}
+	return size, hex.EncodeToString(hash.Sum(nil)), nil
 }
 
 // Packet opens a packet that is whole. The error is NotFound if there is none.
@@ -88,7 +96,7 @@ func (db *DB) SweepPackets(keep func(name string) bool, olderThan time.Duration)
 type Partial struct {
 	db   *DB
 	name string
-	f    *os.File
+	f    *os.File // nil until there is a file
 	size int64
 }
 
@@ -102,7 +110,10 @@ func (db *DB) Partial(name string) (*Partial, error) {
 	if !db.claim(name) {
 		return nil, domain.Conflict.Because("this packet is being fetched already")
 	}
-	f, err := os.OpenFile(db.packetPath(name)+partSuffix, os.O_CREATE|os.O_RDWR, 0o600)
+	f, err := os.OpenFile(db.packetPath(name)+partSuffix, os.O_RDWR, 0)
+	if errors.Is(err, fs.ErrNotExist) {
+		return &Partial{db: db, name: name}, nil
+	}
 	if err != nil {
 		db.disclaim(name)
 		return nil, fmt.Errorf("store: open partial packet: %w", err)
@@ -134,6 +145,18 @@ func (db *DB) disclaim(name string) {
 	delete(db.blobs.partials, name)
 }
 
+func (p *Partial) create() error {
+	if p.f != nil {
+		return nil
+	}
+	f, err := os.OpenFile(p.db.packetPath(p.name)+partSuffix, os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return fileErr(err)
+	}
+	p.f = f
+	return nil
+}
+
 // Size is how many bytes are here: where to go on.
 func (p *Partial) Size() int64 { return p.size }
 
@@ -146,6 +169,9 @@ func (p *Partial) Append(offset int64, data []byte) error {
 	if p.size+int64(len(data)) > p.db.cfg.MaxPacket {
 		return domain.Invalid.Because("the packet is larger than %d MiB", p.db.cfg.MaxPacket>>20)
 	}
+	if err := p.create(); err != nil {
+		return err
+	}
 	n, err := p.f.WriteAt(data, offset)
 	p.size += int64(n)
 	if err != nil {
@@ -154,11 +180,14 @@ func (p *Partial) Append(offset int64, data []byte) error {
 	return nil
 }
 
-// Commit makes the packet whole and durable if its SHA-256 is digest (hex), and
+// Commit makes the packet whole if its SHA-256 is digest (hex), and
 // ends p. Else what was fetched is removed, because nobody knows which part is
 // wrong, and the error is Conflict.
 func (p *Partial) Commit(digest string) error {
 	defer p.db.disclaim(p.name)
+	if err := p.create(); err != nil {
+		return err
+	}
 	part := p.f.Name()
 	hash := sha256.New()
 	_, err := io.Copy(hash, io.NewSectionReader(p.f, 0, p.size))
@@ -168,10 +197,10 @@ func (p *Partial) Commit(digest string) error {
 	if hex.EncodeToString(hash.Sum(nil)) != digest {
 		return errors.Join(domain.Conflict.Because("the packet is not the one announced; it must be fetched again"), p.f.Close(), os.Remove(part))
 	}
-	if err := errors.Join(p.f.Sync(), p.f.Close()); err != nil {
+	if err := p.f.Close(); err != nil {
 		return fileErr(err)
 	}
-	if err := durable.Rename(part, p.db.packetPath(p.name)); err != nil {
+	if err := os.Rename(part, p.db.packetPath(p.name)); err != nil {
 		return fmt.Errorf("store: keep packet: %w", err)
 	}
 	return nil
@@ -180,6 +209,9 @@ func (p *Partial) Commit(digest string) error {
 // Close leaves what is here for the next time. If nothing came, no file stays.
 func (p *Partial) Close() error {
 	defer p.db.disclaim(p.name)
+	if p.f == nil {
+		return nil
+	}
 	switch err := p.f.Close(); {
 	case errors.Is(err, os.ErrClosed):
 	case err != nil:

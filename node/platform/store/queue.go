@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -13,12 +14,13 @@ import (
 
 // job is one caller waiting for the writer.
 type job struct {
-	f     func(domain.Tx) error
-	alone func() error // instead of f: runs on the writer between two commits
-	state atomic.Int32
-	hooks []func()
-	err   error // set before done is closed
-	done  chan struct{}
+	f           func(domain.Tx) error
+	alone       func() error // instead of f: runs on the writer between two commits
+	hasPriority bool         // see WithPriority
+	state       atomic.Int32
+	hooks       []func()
+	err         error // set before done is closed
+	done        chan struct{}
 }
 
 const (
@@ -47,7 +49,7 @@ func (q *queue) add(j *job) error {
 	q.mu.Lock()
 	err := q.closed
 	if err == nil {
-		q.jobs = append(q.jobs, j)
+		q.jobs = slices.Insert(q.jobs, q.placeFor(j), j)
 	}
 	q.mu.Unlock()
 	if err == nil {
@@ -156,7 +158,7 @@ func (q *queue) linger(expect int, long time.Duration) {
 //
 // f runs on the writer: it must not call Update, Shred or Backup of this store.
 func (db *DB) Update(ctx context.Context, f func(domain.Tx) error) error {
-	return db.wait(ctx, &job{f: writehook.Accompany(ctx, f), done: make(chan struct{})})
+	return db.wait(ctx, &job{f: writehook.Accompany(ctx, f), hasPriority: hasPriority(ctx), done: make(chan struct{})})
 }
 
 // runExclusive runs f on the writer when no commit is under way, and waits for it.

@@ -17,7 +17,7 @@ import (
 type reader struct {
 	*bbolt.Tx
 	db     *DB
-	mem    *memory
+	mem    memory
 	moment uint64
 	damage *Damage     // nil if nothing is lost
 	guard  pages.Guard // it has no sums in the moment between a commit and theirs

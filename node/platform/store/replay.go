@@ -137,7 +137,7 @@ func (r *replaying) row(version byte, key, text []byte) error {
 	if err != nil || t == "" || version == 0 || len(text) > maxRow {
 		return fmt.Errorf("%w: a row in it cannot be read", errBackup)
 	}
-	if version > r.c.schema(t) {
+	if version > rowVersion {
 		return domain.Invalid.Because("this backup was made by a newer program: upgrade this one")
 	}
 	no, err := readKeyNo(r.tx.Bucket(rowsBucket).Get(ownerKey(owner)))

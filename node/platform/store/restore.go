@@ -17,14 +17,15 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/recoverykey"
 )
 
-// RestoredID is the id of the row that Restore leaves in Settings of NodeOwner.
+// RestoredRow is the id of the row that Restore leaves in Settings of NodeOwner.
 // As long as it is there the node must not edit: it has to ask the ledger first
 // what became of its cases since the backup. Whoever has done that deletes it.
-const RestoredID = "restored"
+var RestoredRow = stored.Setting[Restored]{ID: "restored"}
 
 // Restored is that row.
 type Restored struct {
@@ -234,8 +235,8 @@ func (s *restoring) takeHeader(payload []byte) error {
 	if s.c.Node != "" && s.head.Node != s.c.Node {
 		return domain.Invalid.Because("this is a backup of another node")
 	}
-	for t, version := range s.head.Schema {
-		if version > s.c.schema(t) {
+	for _, version := range s.head.Schema {
+		if version > rowVersion {
 			return domain.Invalid.Because("this backup was made by a newer program: upgrade this one")
 		}
 	}
@@ -346,7 +347,7 @@ func (s *restoring) tryRow(t table.Name, key, value []byte) error {
 	if err != nil {
 		return err
 	}
-	if _, err := openRow(s.pack, box, h, key, sealed, nil); err != nil || h.version > s.c.schema(t) {
+	if _, err := openRow(s.pack, box, h, key, sealed, nil); err != nil || h.version > rowVersion {
 		return fmt.Errorf("%w: a row of table %s does not open", errBackup, t)
 	}
 	return nil

@@ -141,8 +141,8 @@ func (s *restoring) leaveRow(digest string) error {
 	if err != nil {
 		return err
 	}
-	key := rowKey(table.Settings, domain.NodeOwner, RestoredID)
-	value, _ := sealRow(s.pack, box, rowHead{s.c.schema(table.Settings), no}, key, text, nil)
+	key := rowKey(table.Settings, domain.NodeOwner, RestoredRow.ID)
+	value, _ := sealRow(s.pack, box, rowHead{rowVersion, no}, key, text, nil)
 	return s.put(s.tx.Bucket(rowsBucket), key, value)
 }
 

@@ -197,24 +197,17 @@ func appendRowPlace(b, key []byte, version byte) []byte {
 	return append(append(b, key...), version)
 }
 
-// schema is the schema version of t.
-func (c *Config) schema(t table.Name) byte { return byte(1 + len(c.Migrate[t])) }
+// rowVersion is the schema version of every row so far. A row or a table with a higher one is of a newer program, and is refused.
+const rowVersion = 1
 
 // onePass are the rules of encoding/json, without its first pass over the syntax. What they refuse is
 // read again in the usual way, for the usual error.
 var onePass = jsonv2.JoinOptions(json.DefaultOptionsV1(), json.ReportErrorsWithLegacySemantics(false))
 
-// decode reads text, written at a schema version, into a value.
-func (c *Config) decode(t table.Name, version byte, text []byte, into any) error {
-	steps := c.Migrate[t]
-	if int(version) > 1+len(steps) {
-		return fmt.Errorf("store: a row of table %s has schema version %d, this program knows %d: upgrade it", t, version, 1+len(steps))
-	}
-	for i := int(version) - 1; i < len(steps); i++ {
-		var err error
-		if text, err = steps[i](text); err != nil {
-			return fmt.Errorf("store: migrate a row of table %s from schema version %d: %w", t, i+1, err)
-		}
+// decodeRow reads text, written at a schema version, into a value.
+func decodeRow(t table.Name, version byte, text []byte, into any) error {
+	if version > rowVersion {
+		return fmt.Errorf("store: a row of table %s has schema version %d, this program knows %d: upgrade it", t, version, rowVersion)
 	}
 	if jsonv2.Unmarshal(text, into, onePass) == nil {
 		return nil

@@ -60,7 +60,7 @@ func (v *view) shelfLacks(t table.Name, owner string) bool {
 	}
 	lacks, first := true, &v.seeker.wanted
 	first.key = inBucket(inRows, v.seeker.key)
-	v.mem.AscendGreaterOrEqual(slotOf(first), func(it slot) bool {
+	treeOf(v.mem).Ascend(slotOf(first), func(it slot) bool {
 		lacks = !strings.HasPrefix(it.key, first.key)
 		return false
 	})

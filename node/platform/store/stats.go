@@ -140,7 +140,7 @@ func (db *DB) Stats() Stats {
 		return s
 	}
 	defer tx.end()
-	s.Journaled = tx.mem.Len()
+	s.Journaled = treeOf(tx.mem).Len()
 	s.FreeBytes = int64(tx.DB().Stats().FreePageN) * int64(tx.DB().Info().PageSize)
 	if info, err := os.Stat(db.path(fileName)); err == nil {
 		s.FileBytes = info.Size()

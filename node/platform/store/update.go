@@ -12,7 +12,7 @@ import (
 // A group holds the writes of all transactions that are committed together, with one fsync. A later transaction of
 // the group reads the writes of the earlier ones as if they were already stored.
 type group struct {
-	mem       *memory            // mem is a copy of the rows that the store keeps in memory, with this commit's writes added.
+	mem       memory             // mem is a copy of the rows that the store keeps in memory, with this commit's writes added.
 	items     []*item            // items are the writes of this commit, in the order in which they were made.
 	keys      map[string]dataKey // keys caches the encryption keys used in this commit, by the case or other owner of the rows.
 	nextKey   uint64             // nextKey is the number that the next new encryption key will get.
@@ -45,9 +45,9 @@ type undo struct{ now, before *item }
 func (u *update) rollBack() {
 	for _, step := range slices.Backward(u.undo) {
 		if step.before != nil {
-			u.mem.ReplaceOrInsert(slotOf(step.before))
+			treeOf(u.mem).Set(slotOf(step.before))
 		} else {
-			u.mem.Delete(slotOf(step.now))
+			treeOf(u.mem).Delete(slotOf(step.now))
 		}
 	}
 	for _, owner := range u.newOwners {
@@ -70,7 +70,7 @@ func (u *update) addToGroup() {
 func (u *update) After(f func()) { u.afterCommit = append(u.afterCommit, f) }
 
 func (u *update) set(it *item) {
-	before, _ := u.mem.ReplaceOrInsert(slotOf(it))
+	before, _ := treeOf(u.mem).Set(slotOf(it))
 	u.undo = append(u.undo, undo{it, before.item})
 	u.size += len(it.key) + len(it.value) + len(it.text)
 }
@@ -130,7 +130,7 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 	if err := u.checkPut(t, owner, id); err != nil {
 		return err
 	}
-	it := &item{key: itemKey(t, owner, id), ver: u.db.cfg.schema(t)}
+	it := &item{key: itemKey(t, owner, id), ver: rowVersion}
 	if err := it.setRow(t, value); err != nil {
 		return err
 	}
@@ -241,7 +241,7 @@ func (db *DB) Watch(f func(t table.Name, owner, id string)) {
 // write meanwhile. The iteration may or may not see the rows that the callback writes.
 func (u *update) frozenView() *view {
 	v := u.view
-	v.mem = u.mem.Clone()
+	v.mem = u.mem.clone()
 	// The iteration and its callback both decrypt rows, so they must not share one scratch buffer.
 	v.scratch = nil
 	return &v

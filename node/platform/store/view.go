@@ -22,7 +22,7 @@ type view struct {
 	db         *DB
 	file       *reader
 	rows, keys *bbolt.Bucket
-	mem        *memory
+	mem        memory
 	scratch    []byte // of the row opened last
 	ended      bool
 	moment     uint64 // see Moment
@@ -34,7 +34,7 @@ type view struct {
 	lastBox cipher.AEAD
 }
 
-func (r *reader) view(mem *memory) *view {
+func (r *reader) view(mem memory) *view {
 	rows := r.Bucket(rowsBucket)
 	return &view{db: r.db, file: r, rows: rows, keys: r.Bucket(keysBucket), mem: mem, seeker: &seeker{rows: r.cursor(rows)}}
 }
@@ -50,13 +50,13 @@ type seeker struct {
 // find returns what memory says of a key, nil if nothing.
 func (v *view) find(key string) *item {
 	v.seeker.wanted.key = key
-	found, _ := v.mem.Get(slotOf(&v.seeker.wanted))
+	found, _ := treeOf(v.mem).Get(slotOf(&v.seeker.wanted))
 	return found.item
 }
 
 // findRow is find for a key of the bucket rows.
 func (v *view) findRow(key []byte) *item {
-	if v.mem.Len() == 0 {
+	if treeOf(v.mem).Len() == 0 {
 		return nil
 	}
 	return v.find(inBucket(inRows, key))
@@ -182,7 +182,7 @@ func (v *view) decode(t table.Name, c cell, into any) error {
 	if err != nil {
 		return fmt.Errorf("table %s: %w", t, err)
 	}
-	return v.db.cfg.decode(t, version, text, into)
+	return decodeRow(t, version, text, into)
 }
 
 func (v *view) check(t table.Name, owner, id string) error {
@@ -286,7 +286,7 @@ func (v *view) scan(cur fileCursor, prefix, from []byte, f func(cell) (bool, err
 	}
 	first := inBucket(inRows, from)
 	inMemory := first[:1+len(prefix)]
-	v.mem.AscendGreaterOrEqual(slotOf(&item{key: first}), func(it slot) bool {
+	treeOf(v.mem).Ascend(slotOf(&item{key: first}), func(it slot) bool {
 		if !strings.HasPrefix(it.key, inMemory) {
 			return false
 		}
@@ -313,7 +313,7 @@ func (v *view) Last(t table.Name, owner string) (string, error) {
 	end := prefixEnd(prefix)
 	last := ""
 	inMemory := inBucket(inRows, prefix)
-	v.mem.DescendLessOrEqual(slotOf(&item{key: inBucket(inRows, end)}), func(it slot) bool {
+	treeOf(v.mem).Descend(slotOf(&item{key: inBucket(inRows, end)}), func(it slot) bool {
 		if !strings.HasPrefix(it.key, inMemory) {
 			return false
 		}

@@ -86,7 +86,7 @@ func (db *DB) commit(jobs *[]*job, from int) (next int) {
 		failQueued(*jobs, err)
 		return len(*jobs)
 	}
-	g := &group{mem: db.memory.Clone(), nextKey: db.nextKey, keys: map[string]dataKey{}, diskIsLow: diskIsLow}
+	g := &group{mem: db.memory.clone(), nextKey: db.nextKey, keys: map[string]dataKey{}, diskIsLow: diskIsLow}
 	succeeded, next, err := db.runUpdates(g, jobs, from)
 	if err != nil {
 		failQueued(*jobs, err)
@@ -157,6 +157,11 @@ func (db *DB) runUpdates(g *group, jobs *[]*job, from int) (succeeded []*job, ne
 		j.hooks = u.afterCommit
 		base.scratch = u.scratch
 		succeeded = append(succeeded, j)
+		if db.shouldYield(succeeded) {
+			db.queue.putBack((*jobs)[next+1:])
+			*jobs = (*jobs)[:next+1]
+			return succeeded, next + 1, nil
+		}
 	}
 	return succeeded, next, nil
 }

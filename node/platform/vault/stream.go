@@ -7,10 +7,22 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync"
 )
 
 // chunk is how much plain text one sealed chunk of a stream holds.
 const chunk = 64 << 10
+
+// A chunkBuffer holds a sealed chunk. Most streams are short, so their buffers would be most of what a node allocates.
+type chunkBuffer [chunk + 64]byte
+
+var chunkBuffers = sync.Pool{New: func() any { return new(chunkBuffer) }}
+
+// release wipes the buffer, which has held plain text.
+func (b *chunkBuffer) release() {
+	clear(b[:])
+	chunkBuffers.Put(b)
+}
 
 // ErrDamaged means that a sealed stream was cut, changed, extended, or belongs
 // to another place or key.
@@ -21,15 +33,19 @@ var ErrDamaged = errors.New("sealed file is damaged or not the one it should be"
 // swapped, extended or moved stream does not open. Close writes the last chunk
 // and does not close w; without it the stream does not open.
 func (v *Vault) SealStream(w io.Writer, box cipher.AEAD, place []byte) io.WriteCloser {
-	return &sealer{w: w, box: box, place: newStreamPlace(place), plain: make([]byte, 0, chunk)}
+	buffer := chunkBuffers.Get().(*chunkBuffer)
+	return &sealer{w: w, box: box, place: newStreamPlace(place), buffer: buffer, plain: buffer[:0]}
 }
 
 // OpenStream returns a reader of what SealStream wrote for the same place. It
 // gives out no byte that was not verified; the error wraps [ErrDamaged]. Only
 // io.EOF says that the end is the true end.
 func (v *Vault) OpenStream(r io.Reader, box cipher.AEAD, place []byte) io.Reader {
-	size := chunk + box.Overhead()
-	return &opener{r: bufio.NewReaderSize(r, size+1), box: box, place: newStreamPlace(place), sealed: make([]byte, size)}
+	const lookAhead = 16 // a chunk is read past this buffer, which only tells whether more follows
+	buffer := chunkBuffers.Get().(*chunkBuffer)
+	return &opener{
+		r: bufio.NewReaderSize(r, lookAhead), box: box, place: newStreamPlace(place), buffer: buffer, sealed: buffer[:chunk+box.Overhead()],
+	}
 }
 
 // streamPlace is what a chunk is bound to: place || number || last.
@@ -59,8 +75,8 @@ type sealer struct {
 	w      io.Writer
 	box    cipher.AEAD
 	place  streamPlace
-	plain  []byte
-	sealed []byte
+	buffer *chunkBuffer
+	plain  []byte // in buffer
 	err    error
 }
 
@@ -83,15 +99,16 @@ func (s *sealer) Close() error {
 		return s.err
 	}
 	s.flush(true)
+	s.buffer.release()
 	err := s.err
 	s.err = errors.New("sealed stream is closed")
 	return err
 }
 
 func (s *sealer) flush(last bool) {
-	s.sealed = s.box.Seal(s.sealed[:0], nil, s.plain, s.place.of(last))
+	sealed := s.box.Seal(s.plain[:0], nil, s.plain, s.place.of(last))
 	s.plain = s.plain[:0]
-	if _, err := s.w.Write(s.sealed); err != nil {
+	if _, err := s.w.Write(sealed); err != nil {
 		s.err = fmt.Errorf("seal stream: %w", err)
 	}
 }
@@ -100,8 +117,9 @@ type opener struct {
 	r      *bufio.Reader
 	box    cipher.AEAD
 	place  streamPlace
-	sealed []byte
-	plain  []byte // what is verified and not yet read
+	buffer *chunkBuffer // nil after the end
+	sealed []byte       // in buffer
+	plain  []byte       // what is verified and not yet read
 	err    error
 }
 
@@ -111,6 +129,7 @@ func (o *opener) Read(p []byte) (int, error) {
 	}
 	for len(o.plain) == 0 {
 		if o.err != nil {
+			o.release()
 			return 0, o.err
 		}
 		o.plain, o.err = o.next()
@@ -118,6 +137,13 @@ func (o *opener) Read(p []byte) (int, error) {
 	n := copy(p, o.plain)
 	o.plain = o.plain[n:]
 	return n, nil
+}
+
+func (o *opener) release() {
+	if o.buffer != nil {
+		o.buffer.release()
+		o.buffer = nil
+	}
 }
 
 // next opens one chunk. With the last it returns io.EOF.

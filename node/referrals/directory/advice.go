@@ -11,13 +11,14 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
 )
 
 // All returns every balai there is, connected or not, with what it says of itself and was
 // called before, in the order of their names. It includes merged units whose successor is
 // unknown, because old papers name them.
 func (d *Directory) All(_ context.Context, by domain.Actor) ([]Candidate, error) {
-	err := d.cfg.ViewImpersonal(func(tx domain.Tx) error { return d.cfg.Authorizer.Check(tx, by, domain.ReadStatus, nil) })
+	err := d.cfg.ViewImpersonal(func(tx domain.Tx) error { return d.cfg.Authorizer.Check(tx, by, access.ReadDirectory, nil) })
 	if err != nil {
 		return nil, err
 	}

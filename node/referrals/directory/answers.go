@@ -4,7 +4,7 @@ import "serasi/node/platform/feature"
 
 // Hooks implements feature.Feature.
 func (d *Directory) Hooks() feature.Hooks {
-	return feature.Hooks{Events: d.eventHandlers(), Tables: d.tableHooks(), Run: d.Run}
+	return feature.Hooks{Events: d.eventHandlers(), Tables: d.tableHooks(), Run: d.Run, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.

@@ -9,6 +9,8 @@ import (
 	"serasi/node/cluster/peer"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
@@ -22,6 +24,8 @@ type Entry struct {
 	Body    []byte           `json:"body"`
 	Sig     []byte           `json:"sig"`
 }
+
+var directoryTable = stored.Table[Entry]{Name: table.Directory}
 
 // Gossip spreads entries. federation.Gossip is one, apart from the types.
 type Gossip interface {

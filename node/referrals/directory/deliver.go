@@ -113,7 +113,7 @@ func (d *Directory) done(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Ou
 		})
 	}
 	var q HeardInquiry
-	found, err := tx.Get(table.HeardInquiries, domain.NodeOwner, m.About, &q)
+	found, err := heardInquiriesTable.Get(tx, domain.NodeOwner, m.About, &q)
 	if err != nil || !found {
 		return err
 	}
@@ -122,19 +122,19 @@ func (d *Directory) done(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Ou
 	} else if q.Over.IsZero() { // that balai will never take the answer, so no place is held for it
 		q.Over = d.now()
 	}
-	return tx.Put(table.HeardInquiries, domain.NodeOwner, q.ID, q)
+	return heardInquiriesTable.Put(tx, domain.NodeOwner, q.ID, q)
 }
 
 // updateAsked changes what is known of one balai that was asked. A question whose case
 // is gone is forgotten.
 func (d *Directory) updateAsked(tx domain.Tx, id string, balai domain.BalaiCode, f func(*Asked, *openInquiry)) error {
 	var row openInquiry
-	found, err := tx.Get(table.InquiryIndex, domain.NodeOwner, id, &row)
+	found, err := inquiryIndexTable.Get(tx, domain.NodeOwner, id, &row)
 	if err != nil || !found {
 		return err
 	}
 	var q Inquiry
-	if found, err = tx.Get(table.Inquiries, string(row.Case), id, &q); err != nil {
+	if found, err = inquiriesTable.Get(tx, row.Case, id, &q); err != nil {
 		return fmt.Errorf("read a question: %w", err)
 	}
 	if !found {
@@ -145,10 +145,10 @@ func (d *Directory) updateAsked(tx domain.Tx, id string, balai domain.BalaiCode,
 		return nil
 	}
 	f(&q.Asked[i], &row)
-	if err := tx.Put(table.Inquiries, string(row.Case), id, q); err != nil {
+	if err := inquiriesTable.Put(tx, row.Case, id, q); err != nil {
 		return err
 	}
-	return tx.Put(table.InquiryIndex, domain.NodeOwner, id, row)
+	return inquiryIndexTable.Put(tx, domain.NodeOwner, id, row)
 }
 
 // receive keeps what another balai asks or answers. The same may come again and is kept once.
@@ -201,5 +201,5 @@ func (d *Directory) hearQuestion(tx domain.Tx, from domain.BalaiCode, m message)
 	if open >= maxHeard {
 		return domain.TooMany.Because("too many questions of this balai wait here")
 	}
-	return tx.Put(table.HeardInquiries, domain.NodeOwner, m.ID, HeardInquiry{ID: m.ID, From: from, Question: *m.Question, At: d.now()})
+	return heardInquiriesTable.Put(tx, domain.NodeOwner, m.ID, HeardInquiry{ID: m.ID, From: from, Question: *m.Question, At: d.now()})
 }

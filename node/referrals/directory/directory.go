@@ -15,14 +15,13 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/loop"
 )
 
-// profileRow is the row of Settings with this balai's own profile. The name is
+// ProfileRow is the row of Settings with this balai's own profile. The name is
 // stored.
-const profileRow = caseload.ProfileRow
+var ProfileRow = stored.Setting[Profile]{ID: caseload.ProfileRow}
 
 // A Directory is what this node knows of all balai. All methods may be called concurrently;
 // Run is called once.
@@ -105,7 +104,7 @@ func (d *Directory) Exchange(ctx context.Context) error {
 	}
 	return d.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		for _, e := range newer {
-			if err := tx.Put(table.Directory, domain.NodeOwner, string(e.Owner), e); err != nil {
+			if err := directoryTable.Put(tx, domain.NodeOwner, e.Owner, e); err != nil {
 				return fmt.Errorf("keep the profile of %s: %w", e.Owner, err)
 			}
 		}
@@ -156,7 +155,7 @@ func (d *Directory) Known() ([]Entry, error) {
 func (d *Directory) storedEntries() (kept map[domain.BalaiCode]Entry, err error) {
 	kept = map[domain.BalaiCode]Entry{}
 	err = d.cfg.ViewImpersonal(func(tx domain.Tx) error {
-		entries, err := stored.Rows[Entry](tx, table.Directory, domain.NodeOwner)
+		entries, err := directoryTable.Rows(tx, domain.NodeOwner)
 		for _, e := range entries {
 			kept[e.Owner] = e
 		}
@@ -241,7 +240,7 @@ func (d *Directory) SetProfile(ctx context.Context, by domain.Actor, version uin
 		p.Sentra, p.Unlisted, p.Zone, p.OverruledZone = now.Sentra, now.Unlisted, now.Zone, now.OverruledZone
 		p = p.withSentra().Renamed(now, d.now())
 		p.Version, p.Updated = now.Version+1, d.now()
-		return tx.Put(table.Settings, domain.NodeOwner, profileRow, p)
+		return ProfileRow.Put(tx, p)
 	})
 	if err != nil {
 		return Profile{}, err

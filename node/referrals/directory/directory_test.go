@@ -145,7 +145,7 @@ func TestProfileKeepsOldNames(t *testing.T) {
 	if len(now.Earlier) != 1 || now.Earlier[0].Name != "Sentra Satu" || !now.Earlier[0].Until.Equal(start) {
 		t.Errorf("earlier names: %+v", now.Earlier)
 	}
-	if c := (directory.Candidate{Profile: now}); !c.Called("sentra satu") || c.Called("made up") {
+	if c := (directory.Candidate{Profile: now}); !c.Matches("sentra satu") || c.Matches("made up") {
 		t.Error("it is not found by its old name, or by one it never had")
 	}
 }
@@ -201,7 +201,7 @@ func TestProfilesSpread(t *testing.T) {
 	} {
 		var found []string
 		for _, c := range all {
-			if c.Called(text) {
+			if c.Matches(text) {
 				found = append(found, c.Profile.Name)
 			}
 		}

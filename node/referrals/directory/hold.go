@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
@@ -41,7 +40,7 @@ func (d *Directory) heldPlaces(tx domain.Tx) (people []referral.Summary, err err
 		}
 		var h referral.Handoff
 		if q.Handoff != "" {
-			if _, err := tx.Get(table.Handoffs, domain.NodeOwner, string(q.Handoff), &h); err != nil {
+			if _, err := referral.HandoffsTable.Get(tx, domain.NodeOwner, q.Handoff, &h); err != nil {
 				return nil, err
 			}
 		}
@@ -57,7 +56,7 @@ func (d *Directory) heldPlaces(tx domain.Tx) (people []referral.Summary, err err
 func (d *Directory) endSearches(ctx context.Context) error {
 	ended := map[string]referral.Handoff{}
 	err := d.cfg.Store.View(func(tx domain.Tx) error {
-		return stored.Each(tx, table.InquiryIndex, domain.NodeOwner, "", func(id string, row openInquiry) error {
+		return inquiryIndexTable.Each(tx, domain.NodeOwner, "", func(id string, row openInquiry) error {
 			if !row.Over.IsZero() {
 				return nil
 			}
@@ -84,7 +83,7 @@ func (d *Directory) endSearches(ctx context.Context) error {
 // searchIsOver reports whether the case was offered since a question, and by which handoff; or whether it needs no place any more.
 func (d *Directory) searchIsOver(tx domain.Tx, id domain.CaseID, question string) (offer referral.Handoff, over bool, err error) {
 	var q Inquiry
-	found, err := tx.Get(table.Inquiries, string(id), question, &q)
+	found, err := inquiriesTable.Get(tx, id, question, &q)
 	if err != nil || !found || q.At.Add(keepHeard).Before(d.now()) {
 		return offer, err == nil, err
 	}
@@ -107,9 +106,9 @@ func (d *Directory) searchIsOver(tx domain.Tx, id domain.CaseID, question string
 func (d *Directory) endSearch(tx domain.Tx, id string, offer referral.Handoff) error {
 	var row openInquiry
 	var q Inquiry
-	found, err := tx.Get(table.InquiryIndex, domain.NodeOwner, id, &row)
+	found, err := inquiryIndexTable.Get(tx, domain.NodeOwner, id, &row)
 	if err == nil && found {
-		found, err = tx.Get(table.Inquiries, string(row.Case), id, &q)
+		found, err = inquiriesTable.Get(tx, row.Case, id, &q)
 	}
 	if err != nil {
 		return err
@@ -129,10 +128,10 @@ func (d *Directory) endSearch(tx domain.Tx, id string, offer referral.Handoff) e
 			q.Asked[i].End = Freed
 		}
 	}
-	if err := tx.Put(table.Inquiries, string(row.Case), id, q); err != nil {
+	if err := inquiriesTable.Put(tx, row.Case, id, q); err != nil {
 		return err
 	}
-	if err := tx.Put(table.InquiryIndex, domain.NodeOwner, id, row); err != nil {
+	if err := inquiryIndexTable.Put(tx, domain.NodeOwner, id, row); err != nil {
 		return err
 	}
 	return d.sendOwed(tx, id, row)
@@ -171,7 +170,7 @@ func (d *Directory) markEnded(tx domain.Tx, id string, to domain.BalaiCode, hear
 // hearEnding keeps the end of another balai's search, and tells whoever had said that there is a place or a list.
 func (d *Directory) hearEnding(tx domain.Tx, from domain.BalaiCode, id string, end ending) error {
 	var q HeardInquiry
-	found, err := tx.Get(table.HeardInquiries, domain.NodeOwner, id, &q)
+	found, err := heardInquiriesTable.Get(tx, domain.NodeOwner, id, &q)
 	if err != nil || !found || q.From != from || !q.Over.IsZero() {
 		return err
 	}
@@ -182,5 +181,5 @@ func (d *Directory) hearEnding(tx domain.Tx, from domain.BalaiCode, id string, e
 			return err
 		}
 	}
-	return tx.Put(table.HeardInquiries, domain.NodeOwner, id, q)
+	return heardInquiriesTable.Put(tx, domain.NodeOwner, id, q)
 }

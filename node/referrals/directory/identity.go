@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // A BalaiIdentity says which of the ministry's units a balai is, or gives the name and region of an unlisted one.
@@ -112,7 +111,7 @@ func (d *Directory) Identify(ctx context.Context, by domain.Actor, id BalaiIdent
 		}
 		p = p.Renamed(before, d.now())
 		p.Version, p.Updated = before.Version+1, d.now()
-		return tx.Put(table.Settings, domain.NodeOwner, profileRow, p)
+		return ProfileRow.Put(tx, p)
 	})
 	if err != nil {
 		return Profile{}, err
@@ -140,7 +139,7 @@ func (p Profile) checkNotTaken(before Profile, others []Nameplate) error {
 // storedProfile returns the own profile without what the registers add.
 func (d *Directory) storedProfile(tx domain.Tx) (Profile, error) {
 	p := Profile{Code: d.cfg.Balai}
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, profileRow, &p); err != nil {
+	if _, err := ProfileRow.Get(tx, &p); err != nil {
 		return p, fmt.Errorf("read the own profile: %w", err)
 	}
 	p = p.withSentra()
@@ -158,11 +157,11 @@ func (d *Directory) ensureProfile(ctx context.Context) error {
 		return nil
 	}
 	return d.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		found, err := tx.Get(table.Settings, domain.NodeOwner, profileRow, new(Profile))
+		found, err := ProfileRow.Get(tx, new(Profile))
 		if err != nil || found {
 			return err
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, profileRow, NewProfile(d.cfg.Balai, d.cfg.Zone.String()))
+		return ProfileRow.Put(tx, NewProfile(d.cfg.Balai, d.cfg.Zone.String()))
 	})
 }
 

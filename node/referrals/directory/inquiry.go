@@ -30,6 +30,8 @@ type openInquiry struct {
 	Tells   []domain.BalaiCode `json:"tells,omitempty"` // who has not heard of the end yet
 }
 
+var inquiryIndexTable = stored.Table[openInquiry]{Name: table.InquiryIndex}
+
 // AskAround asks several balai whether they have a place for somebody, without
 // saying who it is. The question leaves by itself, now or when they can be
 // reached.
@@ -62,10 +64,10 @@ func (d *Directory) AskAround(ctx context.Context, by domain.Actor, id domain.Ca
 			q.Asked = append(q.Asked, Asked{Balai: one})
 		}
 		row := openInquiry{Case: id, By: by.User, Waits: to, Question: q.Question}
-		if err := tx.Put(table.Inquiries, string(id), q.ID, q); err != nil {
+		if err := inquiriesTable.Put(tx, id, q.ID, q); err != nil {
 			return err
 		}
-		if err := tx.Put(table.InquiryIndex, domain.NodeOwner, q.ID, row); err != nil {
+		if err := inquiryIndexTable.Put(tx, domain.NodeOwner, q.ID, row); err != nil {
 			return err
 		}
 		return d.sendOwed(tx, q.ID, row)
@@ -90,7 +92,7 @@ func (d *Directory) fileToAskWith(r *domain.GuardedTx, c domain.Case) (caseload.
 func (d *Directory) Inquiries(ctx context.Context, by domain.Actor, id domain.CaseID) (list []Inquiry, err error) {
 	const what = "questions without a name"
 	read := func(tx *domain.GuardedTx, _ domain.Case) (err error) {
-		list, err = stored.Rows[Inquiry](tx, table.Inquiries, id)
+		list, err = inquiriesTable.Rows(tx, id)
 		return err
 	}
 	err = d.cfg.WriteCase(ctx, by, domain.ReadCase, what, id, func(tx *domain.GuardedTx, c domain.Case) (err error) {
@@ -116,12 +118,12 @@ func (d *Directory) Inquiries(ctx context.Context, by domain.Actor, id domain.Ca
 // markRead notes that whoever asked has seen the answers to a question.
 func markRead(tx domain.Tx, id string) error {
 	var row openInquiry
-	found, err := tx.Get(table.InquiryIndex, domain.NodeOwner, id, &row)
+	found, err := inquiryIndexTable.Get(tx, domain.NodeOwner, id, &row)
 	if err != nil || !found || len(row.Unread) == 0 {
 		return err
 	}
 	row.Unread = nil
-	return tx.Put(table.InquiryIndex, domain.NodeOwner, id, row)
+	return inquiryIndexTable.Put(tx, domain.NodeOwner, id, row)
 }
 
 // Heard returns what other balai ask, those without an answer first.
@@ -143,7 +145,7 @@ func (d *Directory) Heard(ctx context.Context, by domain.Actor) (list []HeardInq
 }
 
 func heardInquiries(tx domain.Tx) ([]HeardInquiry, error) {
-	return stored.Rows[HeardInquiry](tx, table.HeardInquiries, domain.NodeOwner)
+	return heardInquiriesTable.Rows(tx, domain.NodeOwner)
 }
 
 // AnswerInquiry answers a question of another balai. A later answer takes the
@@ -153,7 +155,7 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id strin
 		return q, err
 	}
 	err = d.cfg.Write(ctx, by, domain.PrepareAnswer, "question without a name", func(tx *domain.GuardedTx) error {
-		if q, err = stored.Need[HeardInquiry](tx, table.HeardInquiries, domain.NodeOwner, id, domain.NotFound.Because("there is no such question")); err != nil {
+		if q, err = heardInquiriesTable.Need(tx, domain.NodeOwner, id, domain.NotFound.Because("there is no such question")); err != nil {
 			return err
 		}
 		hours := cmp.Or(a.Hours, UsualHold)
@@ -162,7 +164,7 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id strin
 			a.Hours, a.HeldUntil = hours, a.At.Add(time.Duration(hours)*time.Hour)
 		}
 		q.Answer, q.By, q.Told = &a, by.User, time.Time{}
-		if err := tx.Put(table.HeardInquiries, domain.NodeOwner, id, q); err != nil {
+		if err := heardInquiriesTable.Put(tx, domain.NodeOwner, id, q); err != nil {
 			return err
 		}
 		return d.send(tx, answerTo(q))
@@ -175,5 +177,5 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id strin
 
 // tableHooks look after what points to the case of a question.
 func (*Directory) tableHooks() []feature.TableHooks {
-	return []feature.TableHooks{feature.PointingTo(table.InquiryIndex, func(q openInquiry) []domain.CaseID { return []domain.CaseID{q.Case} })}
+	return []feature.TableHooks{feature.PointingTo(inquiryIndexTable, func(q openInquiry) []domain.CaseID { return []domain.CaseID{q.Case} })}
 }

@@ -5,7 +5,6 @@ import (
 	"unicode"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // hasPhone reports whether p names a number. The field is free text, and people also write "-" or "belum ada".
@@ -31,7 +30,7 @@ func (p Profile) describesServices() bool {
 func (d *Directory) HasOwnPhone() (bool, error) {
 	var own Profile
 	err := d.cfg.ViewImpersonal(func(tx domain.Tx) error {
-		_, err := tx.Get(table.Settings, domain.NodeOwner, profileRow, &own)
+		_, err := ProfileRow.Get(tx, &own)
 		return err
 	})
 	return own.hasPhone(), err

@@ -8,8 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -44,7 +42,7 @@ type awaited struct {
 // a yes holds one, always in the same order.
 func (d *Directory) awaitedResidents(tx domain.Tx) (all awaited, err error) {
 	oldest := d.now().Add(-bedHeldFor)
-	promises, err := d.promises.Select(tx, table.Handoffs, promiseOf, func(p *bedPromise) bool {
+	promises, err := d.promises.Select(tx, referral.StoredHandoffsTable, promiseOf, func(p *bedPromise) bool {
 		return p != nil && (p.arrived.IsZero() || p.arrived.After(oldest))
 	})
 	slices.SortFunc(promises, func(a, b *bedPromise) int { return cmp.Compare(a.handoff, b.handoff) })
@@ -52,7 +50,7 @@ func (d *Directory) awaitedResidents(tx domain.Tx) (all awaited, err error) {
 		needed, err := d.needsBed(tx, p)
 		if err == nil && needed {
 			var offer referral.Told
-			_, err = tx.Get(table.Correspondence, p.held, string(p.handoff), &offer)
+			_, err = referral.ToldTable.Get(tx, p.held, p.handoff, &offer)
 			all.people = append(all.people, cmp.Or(offer.Summary, &referral.Summary{}).People()...)
 			all.transfers = append(all.transfers, p.handoff)
 		}
@@ -87,7 +85,7 @@ func (d *Directory) needsBed(tx domain.Tx, p *bedPromise) (bool, error) {
 	if errors.Is(err, domain.NotFound) || c.State == domain.Closed || c.State == domain.HandedOver {
 		return onTheWay, nil
 	}
-	stays, staysErr := stored.Rows[care.Record[care.Stay]](tx, table.Stays, p.caseID)
+	stays, staysErr := care.StaysTable.Rows(tx, p.caseID)
 	housed := slices.ContainsFunc(stays, func(s care.Record[care.Stay]) bool {
 		return s.Balai == d.cfg.Balai && (s.Data.Until == "" || !s.Written.Before(p.offered))
 	})

@@ -8,6 +8,8 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -107,6 +109,8 @@ type Inquiry struct {
 	Asked    []Asked       `json:"asked"`
 }
 
+var inquiriesTable = stored.Table[Inquiry]{Name: table.Inquiries}
+
 // Asked is one balai that was asked.
 type Asked struct {
 	Balai   domain.BalaiCode `json:"balai"`
@@ -135,6 +139,8 @@ type HeardInquiry struct {
 	Over     time.Time        `json:"over,omitzero" doc:"When the other balai said that its search is over"`
 	Handoff  domain.HandoffID `json:"handoff,omitempty" doc:"Its offer, if that comes here. Otherwise the place is free again"`
 }
+
+var heardInquiriesTable = stored.Table[HeardInquiry]{Name: table.HeardInquiries}
 
 // Waits reports whether the other balai still waits for an answer.
 func (q HeardInquiry) Waits() bool { return q.Answer == nil && q.Over.IsZero() }

@@ -107,10 +107,13 @@ type Candidate struct {
 // IsSilent reports whether c is a member whose server does not answer now.
 func (c Candidate) IsSilent() bool { return c.silent }
 
-// Called reports whether all words of text are in what c is or was called, its
-// code or a place it stands in.
-func (c Candidate) Called(text string) bool {
-	known := []string{c.Profile.Name, string(c.Profile.Code), c.Location}
+// Matches reports whether all words of text are in what c is or was called, its code, a place it stands in, or what it
+// offers. offerNames are further words for its capabilities, such as their translations.
+func (c Candidate) Matches(text string, offerNames ...string) bool {
+	known := slices.Concat([]string{c.Profile.Name, string(c.Profile.Code), c.Location}, c.Profile.AllCapabilities(), offerNames)
+	for _, course := range c.Profile.Registers.Courses {
+		known = append(known, course.Name)
+	}
 	for _, old := range c.Profile.Earlier {
 		known = append(known, old.Name)
 	}

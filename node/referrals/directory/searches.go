@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -19,7 +18,7 @@ func (d *Directory) FollowSearches(ctx context.Context) error {
 	var old []string
 	var unsent []outgoing
 	look := func(tx domain.Tx) (err error) {
-		old, err = stored.IDsWhere(tx, table.HeardInquiries, func(q HeardInquiry) bool { return q.At.Add(keepHeard).Before(d.now()) })
+		old, err = heardInquiriesTable.IDsWhere(tx, func(q HeardInquiry) bool { return q.At.Add(keepHeard).Before(d.now()) })
 		if err == nil {
 			unsent, err = d.unqueued(tx)
 		}
@@ -60,7 +59,7 @@ func (d *Directory) unqueued(tx domain.Tx) ([]outgoing, error) {
 			all = append(all, answerTo(q))
 		}
 	}
-	err = stored.Each(tx, table.InquiryIndex, domain.NodeOwner, "", func(id string, row openInquiry) error {
+	err = inquiryIndexTable.Each(tx, domain.NodeOwner, "", func(id string, row openInquiry) error {
 		owed, err := d.owed(tx, id, row)
 		all = append(all, owed...)
 		return err
@@ -87,12 +86,12 @@ func (d openSearches) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) 
 			open = append(open, peerqueue.OpenItem{With: q.From, ID: q.ID})
 		}
 	}
-	err = stored.Each(tx, table.InquiryIndex, domain.NodeOwner, "", func(id string, row openInquiry) error {
+	err = inquiryIndexTable.Each(tx, domain.NodeOwner, "", func(id string, row openInquiry) error {
 		if !row.Over.IsZero() && row.Over.Add(longestHold*time.Hour).Before(d.now()) {
 			return nil
 		}
 		var q Inquiry
-		_, err := tx.Get(table.Inquiries, string(row.Case), id, &q)
+		_, err := inquiriesTable.Get(tx, row.Case, id, &q)
 		for _, a := range q.Asked {
 			open = append(open, peerqueue.OpenItem{With: a.Balai, ID: id})
 		}
@@ -103,7 +102,7 @@ func (d openSearches) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) 
 
 func (d openSearches) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	var theirs HeardInquiry
-	if _, err := tx.Get(table.HeardInquiries, domain.NodeOwner, t.ID, &theirs); err != nil {
+	if _, err := heardInquiriesTable.Get(tx, domain.NodeOwner, t.ID, &theirs); err != nil {
 		return err
 	}
 	if theirs.From == t.With && theirs.Answer != nil {

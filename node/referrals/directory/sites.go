@@ -52,6 +52,8 @@ type SiteCheck struct {
 	SiteReport
 }
 
+var SiteChecksTable = stored.Table[SiteCheck]{Name: table.SiteChecks}
+
 // Due is the day by which the site must be checked again.
 func (r SiteReport) Due() domain.Day { return r.Day.Months(12) }
 
@@ -103,7 +105,7 @@ func (d *Directory) CheckSite(ctx context.Context, by domain.Actor, r SiteReport
 		if err := r.check(d.cfg.Today()); err != nil {
 			return err
 		}
-		all, err := stored.Rows[SiteCheck](tx, table.SiteChecks, domain.NodeOwner)
+		all, err := SiteChecksTable.Rows(tx, domain.NodeOwner)
 		if err != nil {
 			return err
 		}
@@ -116,7 +118,7 @@ func (d *Directory) CheckSite(ctx context.Context, by domain.Actor, r SiteReport
 		if err != nil {
 			return err
 		}
-		return tx.Put(table.SiteChecks, domain.NodeOwner, c.ID, c)
+		return SiteChecksTable.Put(tx, domain.NodeOwner, c.ID, c)
 	})
 }
 
@@ -128,7 +130,7 @@ func (r SiteReport) IsOf(site string) bool {
 // DropSiteCheck removes the check of a site that the balai has given up.
 func (d *Directory) DropSiteCheck(ctx context.Context, by domain.Actor, id string) error {
 	return d.cfg.Write(ctx, by, domain.SetUp, "site check", func(tx *domain.GuardedTx) error {
-		if found, err := tx.Get(table.SiteChecks, domain.NodeOwner, id, &SiteCheck{}); err != nil || !found {
+		if found, err := SiteChecksTable.Get(tx, domain.NodeOwner, id, &SiteCheck{}); err != nil || !found {
 			return cmp.Or(err, domain.NotFound.Because("there is no such record"))
 		}
 		return tx.Delete(table.SiteChecks, domain.NodeOwner, id)
@@ -137,7 +139,7 @@ func (d *Directory) DropSiteCheck(ctx context.Context, by domain.Actor, id strin
 
 func (d *Directory) fillSiteChecks(r *Registers) error {
 	return d.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
-		r.SiteChecks, err = stored.Rows[SiteCheck](tx, table.SiteChecks, domain.NodeOwner)
+		r.SiteChecks, err = SiteChecksTable.Rows(tx, domain.NodeOwner)
 		slices.SortFunc(r.SiteChecks, func(a, b SiteCheck) int { return cmp.Compare(a.Site, b.Site) })
 		return err
 	})

@@ -4,13 +4,11 @@ import (
 	"encoding/json"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // StoredPhones returns the duty phone numbers that a store knows, for a command on a node that does not run.
 func StoredPhones(tx domain.Tx) (map[domain.BalaiCode]string, error) {
-	entries, err := stored.Rows[Entry](tx, table.Directory, domain.NodeOwner)
+	entries, err := directoryTable.Rows(tx, domain.NodeOwner)
 	phones := map[domain.BalaiCode]string{}
 	for _, e := range entries {
 		var body entryBody

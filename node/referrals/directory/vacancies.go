@@ -8,8 +8,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/input/spelling"
 	"serasi/node/domain/referral"
 )
@@ -42,7 +40,7 @@ func (d *Directory) Vacancies(ctx context.Context, by domain.Actor) (v Vacancies
 
 func countVacancies(tx domain.Tx, readAwaited awaitedReader) (Vacancies, error) {
 	v := Vacancies{ByHouse: map[care.ID]int{}}
-	dormitories, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
+	dormitories, err := care.HousesTable.Rows(tx, domain.NodeOwner)
 	if err != nil || len(dormitories) == 0 {
 		return v, err
 	}

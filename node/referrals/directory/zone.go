@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/timezone"
 )
 
@@ -45,7 +44,7 @@ func (p Profile) withZone(zone string) (Profile, error) {
 
 // zoneCorrections returns what this node knows of the corrections of a balai's time zone.
 func zoneCorrections(tx domain.Tx, balai domain.BalaiCode) (timezone.Corrections, error) {
-	all, err := stored.Row[timezone.Corrections](tx, table.Settings, domain.NodeOwner, timezone.Row(balai))
+	all, err := timezone.Rows.Of(balai).Value(tx)
 	if err != nil {
 		return nil, fmt.Errorf("read the corrections of a time zone: %w", err)
 	}
@@ -69,7 +68,7 @@ func (d *Directory) correctZone(tx domain.Tx, before Profile, zone string) error
 	if err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, timezone.Row(d.cfg.Balai), all)
+	return timezone.Rows.Of(d.cfg.Balai).Put(tx, all)
 }
 
 // keepZoneCorrections stores what other balai announce, because the chart of a case that comes from one of them needs it.
@@ -90,7 +89,7 @@ func (d *Directory) keepZoneCorrections(ctx context.Context, heard []Entry) erro
 		if len(all) == len(known) {
 			continue
 		}
-		put := func(tx domain.Tx) error { return tx.Put(table.Settings, domain.NodeOwner, timezone.Row(e.Owner), all) }
+		put := func(tx domain.Tx) error { return timezone.Rows.Of(e.Owner).Put(tx, all) }
 		if err := d.cfg.Store.Update(ctx, put); err != nil {
 			return fmt.Errorf("keep the time zone of %s: %w", e.Owner, err)
 		}

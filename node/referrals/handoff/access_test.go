@@ -21,7 +21,7 @@ func errorOf[T any](_ T, err error) error { return err }
 
 func (b *balai) lines(of domain.UserID) (lines []domain.AuditEntry) {
 	b.write(func(tx domain.Tx) (err error) {
-		lines, err = stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)
+		lines, err = stored.As[domain.AuditEntry](table.Audit).Rows(tx, domain.NodeOwner)
 		return err
 	})
 	return slices.DeleteFunc(lines, func(l domain.AuditEntry) bool { return l.User != of })

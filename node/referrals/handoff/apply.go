@@ -2,6 +2,7 @@ package handoff
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"serasi/node/cases/caseload"
@@ -9,7 +10,6 @@ import (
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/outbox"
 	"serasi/node/referrals/handoff/internal/record"
-	"serasi/node/referrals/handoff/internal/steps"
 	"serasi/replication/ledger"
 )
 
@@ -49,10 +49,11 @@ func (svc *Service) closeAnsweredRows(tx domain.Tx, event pulledEvent) (record.M
 	if event.Actor != ledger.NodeID(svc.cfg.Balai) {
 		return record.Message{}, nil
 	}
-	rows, err := outbox.PendingOf(tx, func(row outbox.Row) bool { return event.commits(row) || event.voids(row) })
+	rows, err := outbox.OpenOf(tx, event.queuedUnder())
 	if err != nil {
 		return record.Message{}, err
 	}
+	rows = slices.DeleteFunc(rows, func(row outbox.Row) bool { return !event.commits(row) && !event.voids(row) })
 	var message record.Message
 	for _, row := range rows {
 		if event.voids(row) {
@@ -72,6 +73,14 @@ func (svc *Service) closeAnsweredRows(tx domain.Tx, event pulledEvent) (record.M
 		tx.After(func() { svc.lease.noteCommitted(row.ID) })
 	}
 	return message, nil
+}
+
+// queuedUnder returns the transfer or referral under which the outbox has the event's command. It is empty for other commands.
+func (event pulledEvent) queuedUnder() domain.HandoffID {
+	if event.Subject.Kind != ledger.OfHandoff {
+		return ""
+	}
+	return domain.HandoffID(event.Subject.ID().String())
 }
 
 // commits reports whether the ledger event is the result of the command that is queued in an outbox row.
@@ -213,7 +222,7 @@ func copyStep(rec *record.Record, event pulledEvent) {
 	}
 	rec.HideVoidDeparture()
 	if event.step.Reason != 0 {
-		rec.Reason = steps.ReasonCode(event.Act, event.step.Reason)
+		rec.Reason = referral.ReasonCode(event.Act.String(), event.step.Reason)
 	}
 }
 

@@ -1,6 +1,8 @@
 package handoff
 
 import (
+	"slices"
+
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
@@ -48,11 +50,11 @@ func (svc *Service) noteForgottenHandover(tx domain.Tx, event pulledEvent) error
 	if err != nil {
 		return err
 	}
-	queued, err := outbox.PendingOf(tx, event.commits)
+	queued, err := outbox.OpenOf(tx, event.handoffID())
 	if err != nil {
 		return err
 	}
-	isRemembered := len(queued) > 0 || rec.Stage == ledger.Received.String()
+	isRemembered := slices.ContainsFunc(queued, event.commits) || rec.Stage == ledger.Received.String()
 	if isRemembered {
 		return nil
 	}

@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff"
 	"serasi/node/tests/nodetest/wait"
@@ -205,7 +203,7 @@ func (c *drawnChain) sendUndecided() {
 // entriesAt returns the texts of all notes in a balai's copy of the case, even if that is read-only.
 func (c *drawnChain) entriesAt(b *balai) (texts []string) {
 	c.wantError(store{b.disk, &life{}}.View(func(tx domain.Tx) error {
-		notes, err := stored.Rows[domain.Note](tx, table.Notes, b.own()[c.handle].ID)
+		notes, err := domain.NotesTable.Rows(tx, b.own()[c.handle].ID)
 		for _, note := range notes {
 			texts = append(texts, note.Text)
 		}

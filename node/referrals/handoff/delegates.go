@@ -46,6 +46,11 @@ func (svc *Service) OpenHandoffs(
 	return svc.views.OpenHandoffs(ctx, by, cursor, limit)
 }
 
+// HandoffChanges implements referral.Feed.
+func (svc *Service) HandoffChanges(ctx context.Context, by domain.Actor, q referral.ChangeQuery) (referral.HandoffChanges, error) {
+	return svc.views.HandoffChanges(ctx, by, q)
+}
+
 // RequestAwaitedDocuments makes sure that every awaited document of a case is being fetched.
 func (svc *Service) RequestAwaitedDocuments(tx domain.Tx, id domain.CaseID) error {
 	return svc.documents.RequestAwaitedDocuments(tx, id)

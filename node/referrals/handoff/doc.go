@@ -26,7 +26,7 @@
 //     the user may not sign, package drafts keeps the offer until the head calls SignPrepared.
 //     packOffer packs the file. queueOffer locks the case, and writes the handoff and an
 //     outbox row. The request ends here, without having used the network.
-//  2. Source, send.go in package outbox. Run wakes up and calls try. sealAndSign encrypts a summary with
+//  2. Source, send.go in package outbox. Run wakes up and calls try, for many commands at once. sealAndSign encrypts a summary with
 //     the destination's key and signs the command, and propose sends it to the ledger.
 //  3. Both ends, pull.go and apply.go. Pull reads the new event and calls applyEvent.
 //     At the source, closeAnsweredRows closes the outbox row. At the destination,
@@ -37,7 +37,7 @@
 //  5. Destination, file.go in package inbound. fetchPacket downloads the file. The source answers in
 //     [Service.OpenPacket] (serve.go): package recipients asks the ledger, and sealPart encrypts.
 //     unpack checks the digest against the offer, and adopt stores the case as arriving.
-//     Package documents then fetches the documents one by one, and the source asks until all are confirmed.
+//     Package documents then fetches the documents, and the source waits until all are confirmed.
 //     From now on, package changes sends each end the entries that the other end adds.
 //  6. Destination, act.go. The person arrives and somebody calls Act with "receive", which
 //     also writes the handover record (BAST). The outbox holds the command until

@@ -32,6 +32,20 @@ const (
 type meter struct {
 	left, moved atomic.Int64
 	diskFull    atomic.Bool
+
+	downloads, confirmations atomic.Int64
+	sendsNoBundles           atomic.Bool // the other end answers as release 1.1 does
+}
+
+const (
+	theConfirmation = "06"
+	theBundle       = "08"
+)
+
+func (m *meter) countQuestion(part string) {
+	if part == theConfirmation {
+		m.confirmations.Add(1)
+	}
 }
 
 type meteredPeers struct {
@@ -42,9 +56,15 @@ type meteredPeers struct {
 func (p meteredPeers) FetchPacket(
 	ctx context.Context, from domain.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error,
 ) (int64, error) {
-	if !strings.HasPrefix(name[32:], theDocument) {
+	isBundle := strings.HasPrefix(name[32:], theBundle)
+	if isBundle && p.sendsNoBundles.Load() {
+		return 0, domain.Invalid.Because("a handoff id is lower-case hex")
+	}
+	if !isBundle && !strings.HasPrefix(name[32:], theDocument) {
+		p.countQuestion(name[32:])
 		return p.Peers.FetchPacket(ctx, from, name, offset, w, accept)
 	}
+	p.downloads.Add(1)
 	var all bytes.Buffer
 	if _, err := p.Peers.FetchPacket(ctx, from, name, offset, &all, accept); err != nil {
 		return 0, err
@@ -97,7 +117,7 @@ func (b *balai) scan(id domain.CaseID) domain.Document {
 
 func (b *balai) documents(id domain.CaseID) []domain.Document {
 	return must(stored.In(store{b.disk, &life{}}.View, func(tx domain.Tx) ([]domain.Document, error) {
-		return stored.Rows[domain.Document](tx, table.Documents, id)
+		return domain.DocumentsTable.Rows(tx, id)
 	}))
 }
 
@@ -151,6 +171,7 @@ func (b *balai) sealedDocuments() (n int) {
 }
 
 // An inFlight is an accepted transfer from TMG to KPG, whose connection broke in the third of five documents.
+// That one travels in a bundle with the fourth.
 type inFlight struct {
 	*world
 	tmg, kpg, plu *balai
@@ -312,7 +333,7 @@ func TestAFullDiskOnlyDelaysDocuments(t *testing.T) {
 		s.bothSee(referral.DocumentProgress{Total: scans, Arrived: 2})
 		s.atKPG.diskFull.Store(false)
 		idle()
-		s.bothSee(referral.DocumentProgress{Total: scans, Arrived: 3})
+		s.bothSee(referral.DocumentProgress{Total: scans, Arrived: 4}) // the bundle was sealed before the disk filled
 		s.atTMG.diskFull.Store(false)
 		s.allReach(s.kpg)
 	})

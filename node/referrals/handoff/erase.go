@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
@@ -22,7 +21,7 @@ import (
 // tableHooks look after what people wrote in handoffs, which lies under the case or under the handoff,
 // and after the packets.
 func (svc *Service) tableHooks() []feature.TableHooks {
-	search := feature.Each(table.Handoffs, func(_ domain.Tx, rec record.Record, r *feature.Row) error {
+	search := feature.Each(record.HandoffsTable, func(_ domain.Tx, rec record.Record, r *feature.Row) error {
 		r.Cases, r.Links, r.Key = []domain.CaseID{rec.Case}, []string{rec.Handle, r.ID}, r.ID
 		if isNewOffer(rec) {
 			r.Links = []string{r.ID}
@@ -283,7 +282,7 @@ func (names nameSet) redactPrepared(tx domain.Tx, r record.Record) error {
 		if owner == "" {
 			continue
 		}
-		list, err := stored.Rows[referral.Draft](tx, table.Prepared, domain.CaseID(owner))
+		list, err := referral.PreparedTable.Rows(tx, domain.CaseID(owner))
 		if err != nil {
 			return err
 		}

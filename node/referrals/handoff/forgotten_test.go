@@ -5,11 +5,10 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
-	"serasi/node/referrals/handoff"
+	"serasi/node/referrals/handoff/internal/record"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -42,7 +41,7 @@ func TestRetentionShowsAConfidentialOfferToNobodyNew(t *testing.T) {
 		}
 		check()
 		srk.write(func(tx domain.Tx) error { // as an earlier release left it
-			rec, err := stored.Row[handoff.Record](tx, table.Handoffs, domain.NodeOwner, secret)
+			rec, err := record.HandoffsTable.Row(tx, domain.NodeOwner, secret)
 			srk.wantError(err, nil)
 			rec.Forgotten = ""
 			return tx.Put(table.Handoffs, domain.NodeOwner, string(secret), rec)

@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -155,7 +153,7 @@ func TestAnOlderBalaiIsTelephonedAndTheChainGoesOn(t *testing.T) {
 			t.Error("it was not told again after its upgrade")
 		}
 		all[2].write(func(tx domain.Tx) error {
-			tasks, err := stored.Rows[care.Record[care.Task]](tx, table.Tasks, ids[2])
+			tasks, err := care.TasksTable.Rows(tx, ids[2])
 			if len(tasks) != 1 || !strings.HasPrefix(tasks[0].Data.What, "Telepon SRK") {
 				t.Errorf("the tasks of the lead are %+v", tasks)
 			}

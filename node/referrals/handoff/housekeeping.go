@@ -43,7 +43,7 @@ func (svc *Service) anchorIfDue(ctx context.Context) error {
 	mustRenew := svc.needsRenewal(lease) && svc.sealKeys.IsThisIncarnation(self)
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		var last anchored
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, anchorRow, &last); err != nil {
+		if _, err := anchorRow.Get(tx, &last); err != nil {
 			return fmt.Errorf("read the last anchor: %w", err)
 		}
 		if !mustRenew && domain.Elapsed(svc.records.Now(), last.At) < svc.cfg.AnchorEvery {
@@ -91,7 +91,7 @@ func (svc *Service) queueAnchor(tx domain.Tx, body ledger.AnchorBody) error {
 	}
 	now := svc.moment()
 	svc.lease.noteQueued(row.ID, now)
-	return tx.Put(table.Settings, domain.NodeOwner, anchorRow, anchored{Count: body.Count, At: now.wall})
+	return anchorRow.Put(tx, anchored{Count: body.Count, At: now.wall})
 }
 
 // dropExpired cleans up after ended handoffs. It drops the packet of a failed transfer at

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/referrals/handoff/internal/replica"
 	"serasi/replication/ledger"
 )
@@ -18,8 +18,6 @@ import (
 const Lease = ledger.Lease - 24*time.Hour
 
 const (
-	// silenceRow is the row of Settings that holds a savedSilence. Its prefix keeps it from the backup peers.
-	silenceRow = "not kept: ledger silence"
 
 	// A clock that is set back before a restart extends the lease by at most the sum of these two, which is less than the spare day.
 	saveSilenceEvery = 6 * time.Hour
@@ -27,6 +25,9 @@ const (
 
 	trustRenewalFor = 30 * time.Hour // until the next daily anchor is overdue
 )
+
+// silenceRow is the row of Settings that holds a savedSilence. Its prefix keeps it from the backup peers.
+var silenceRow = stored.Setting[savedSilence]{ID: "not kept: ledger silence"}
 
 // LeaseState says how much of the Lease is used up.
 type LeaseState struct {
@@ -79,7 +80,7 @@ func (svc *Service) loadLease() error {
 		if err != nil {
 			return err
 		}
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, silenceRow, &l.saved); err != nil {
+		if _, err := silenceRow.Get(tx, &l.saved); err != nil {
 			return fmt.Errorf("read how long the ledger has been silent: %w", err)
 		}
 		if cursor.Pulled != 0 {
@@ -201,7 +202,7 @@ func (svc *Service) saveSilence(ctx context.Context) error {
 	if !isDue {
 		return nil
 	}
-	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Settings, domain.NodeOwner, silenceRow, next) })
+	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return silenceRow.Put(tx, next) })
 	if err != nil {
 		return fmt.Errorf("store how long the ledger has been silent: %w", err)
 	}

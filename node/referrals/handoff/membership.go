@@ -107,7 +107,7 @@ func (svc *Service) endOffersIfRevoked(ctx context.Context) error {
 
 // endQueuedOffer rejects the offer of a handoff, and the withdrawal that may wait behind it.
 func (svc *Service) endQueuedOffer(tx domain.Tx, id domain.HandoffID) error {
-	rows, err := outbox.PendingOf(tx, outbox.OfHandoff(id))
+	rows, err := outbox.OpenOf(tx, id)
 	if err != nil {
 		return err
 	}

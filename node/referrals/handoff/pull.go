@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/handoff/internal/packet"
 	"serasi/node/referrals/handoff/internal/packet/envelope"
 	"serasi/node/referrals/handoff/internal/record"
@@ -51,7 +50,7 @@ func (svc *Service) Pull(ctx context.Context) error {
 			return svc.finishPull(ctx, cursor)
 		}
 		svc.cfg.FailPoint("pull.before")
-		if err := svc.pullBatch(ctx, cursor, events); err != nil {
+		if events, err = svc.pullBatch(ctx, cursor, events); err != nil {
 			return err
 		}
 		svc.cfg.FailPoint("pull.after")
@@ -143,14 +142,22 @@ func (event pulledEvent) handoffID() domain.HandoffID {
 	return domain.HandoffID(event.handoff.ID.String())
 }
 
-// pullBatch applies a batch of ledger events, and stores the last one as the new cursor in the same transaction.
-func (svc *Service) pullBatch(ctx context.Context, from replica.Cursor, batch []ledger.Event) error {
+// eventsACommit limits how many events of this balai's handoffs one transaction applies, because staff wait for the store meanwhile.
+const eventsACommit = 32
+
+// pullBatch applies the first events of a batch, and stores the last of them as the new cursor in the same transaction.
+// It returns those events.
+func (svc *Service) pullBatch(ctx context.Context, from replica.Cursor, batch []ledger.Event) ([]ledger.Event, error) {
 	events, err := svc.relevantEvents(batch)
 	if err != nil {
-		return err
+		return nil, err
+	}
+	if len(events) == eventsACommit {
+		lastRelevant := events[len(events)-1].N
+		batch = batch[:1+slices.IndexFunc(batch, func(e ledger.Event) bool { return e.N == lastRelevant })]
 	}
 	if err := svc.cfg.Store.View(func(tx domain.Tx) error { return svc.findCases(tx, events) }); err != nil {
-		return err
+		return nil, err
 	}
 	keys := svc.sealKeys.Keys()
 	for i := range events {
@@ -181,15 +188,15 @@ func (svc *Service) pullBatch(ctx context.Context, from replica.Cursor, batch []
 		// The last event of the whole batch is stored as applied, so events that concern only other balai are not read again.
 		last := batch[len(batch)-1]
 		next := replica.Cursor{N: last.N, Hash: last.Hash, Pulled: ledger.At(svc.records.Now())}
-		return tx.Put(table.Settings, domain.NodeOwner, replica.CursorRow, next)
+		return replica.CursorRow.Put(tx, next)
 	})
 	for _, endSpan := range endSpans {
 		endSpan(err)
 	}
-	return err
+	return batch, err
 }
 
-// relevantEvents returns the events that concern this balai, each with the data that it needs from the ledger.
+// relevantEvents returns the first eventsACommit events that concern this balai, each with the data that it needs from the ledger.
 func (svc *Service) relevantEvents(batch []ledger.Event) ([]pulledEvent, error) {
 	self := ledger.NodeID(svc.cfg.Balai)
 	var relevant []pulledEvent
@@ -209,6 +216,9 @@ func (svc *Service) relevantEvents(batch []ledger.Event) ([]pulledEvent, error) 
 				event.isPayloadDeleted = len(event.payload) == 0
 			}
 			relevant = append(relevant, event)
+			if len(relevant) == eventsACommit {
+				return nil
+			}
 		}
 		return nil
 	})

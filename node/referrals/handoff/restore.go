@@ -35,7 +35,7 @@ type Reconciled struct {
 func MarkCopied(tx domain.Tx) error {
 	var already restoration
 	at, err := replica.LoadCursor(tx)
-	found, also := tx.Get(table.Settings, domain.NodeOwner, restoredRow, &already)
+	found, also := restoredRow.Get(tx, &already)
 	if err = errors.Join(err, also); err != nil {
 		return err
 	}
@@ -43,7 +43,7 @@ func MarkCopied(tx domain.Tx) error {
 	case already.Returned || !already.Old.IsZero(): // cases opened since the first mark may have left from the original
 		_, err = noteLastCase(tx, restoration{Returned: already.Returned, Copied: already.Copied})
 	case !found && at.N > 0:
-		err = tx.Put(table.Settings, domain.NodeOwner, restoredRow, restoration{Copied: true})
+		err = restoredRow.Put(tx, restoration{Copied: true})
 	}
 	return err
 }
@@ -54,7 +54,7 @@ func MarkCopied(tx domain.Tx) error {
 func (svc *Service) holdRestored() error {
 	var since restoration
 	err := svc.cfg.Store.View(func(tx domain.Tx) error {
-		found, err := tx.Get(table.Settings, domain.NodeOwner, restoredRow, &since)
+		found, err := restoredRow.Get(tx, &since)
 		svc.replica.Restored.Store(found)
 		return errors.Join(err, svc.loadPast(tx))
 	})
@@ -63,6 +63,9 @@ func (svc *Service) holdRestored() error {
 		return err
 	}
 	return svc.cfg.Store.Update(context.Background(), func(tx domain.Tx) error {
+		if err := record.VoidCursors(tx, svc.records.Now()); err != nil {
+			return err
+		}
 		if svc.restoration, err = noteLastCase(tx, since); err != nil || since.Copied {
 			return err
 		}
@@ -103,7 +106,7 @@ func noteLastCase(tx domain.Tx, r restoration) (restoration, error) {
 		r.Old = opened
 	}
 	r.LastNumber = number
-	return r, tx.Put(table.Settings, domain.NodeOwner, restoredRow, r)
+	return r, restoredRow.Put(tx, r)
 }
 
 // finishRestore ends a restore once the effects of all that was committed are
@@ -129,14 +132,14 @@ func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error 
 	var report Reconciled
 	var since restoration
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, restoredRow, &since); err != nil {
+		if _, err := restoredRow.Get(tx, &since); err != nil {
 			return err
 		}
 		report = Reconciled{At: svc.records.Now(), AsOf: at.N}
 		if err := svc.reconcile(tx, theirs, astray, &report); err != nil {
 			return err
 		}
-		for _, over := range []string{restoredRow, pastRow} {
+		for _, over := range []string{restoredRow.ID, pastRow.ID} {
 			if err := tx.Delete(table.Settings, domain.NodeOwner, over); err != nil {
 				return err
 			}
@@ -144,7 +147,7 @@ func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error 
 		if since.Copied { // nobody restored anything
 			return nil
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, doneRow, report)
+		return doneRow.Put(tx, report)
 	})
 	if err != nil {
 		return fmt.Errorf("reconcile after a restore: %w", err)
@@ -265,7 +268,7 @@ func (svc *Service) compareCases(tx domain.Tx, theirs map[string]ledger.Custody,
 
 // LastReconciled returns what came of the last restore; false if there was none.
 func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
-	ok, err = svc.records.ReadRow(table.Settings, doneRow, &r)
+	ok, err = svc.records.ReadSetting(doneRow, &r)
 	return r, ok, err
 }
 

@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/handoff/internal/outbox"
@@ -32,7 +30,7 @@ func (svc *Service) answerRetracted(tx domain.Tx, fact feature.Retracted) error 
 	if !fact.InForce() {
 		return svc.sendRestoredEntry(tx, fact)
 	}
-	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, fact.Case.ID)
+	links, err := caseload.CaseHandoffsTable.Rows(tx, fact.Case.ID)
 	if err != nil {
 		return err
 	}

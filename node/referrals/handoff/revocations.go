@@ -18,7 +18,7 @@ import (
 // under new ids. The record of an erasure names the old id, so the handoff that brought the case has a record too.
 
 // erasedHandoffRow, followed by the id of a handoff that this node has yet to read in the ledger, is a row of Settings.
-const erasedHandoffRow = "erased handoff "
+var erasedHandoffRow = stored.Setting[bool]{ID: "erased handoff "}
 
 // RevocationRules returns the rule that keeps an erased case from arriving again. repeat carries out an erasure.
 func (svc *Service) RevocationRules(repeat func(context.Context, revocation.Effect) error) revocation.Rules {
@@ -76,11 +76,11 @@ func stopErasedArrival(tx domain.Tx, e revocation.Effect) (returned domain.CaseI
 	case err != nil:
 		return "", err
 	case !found:
-		return "", tx.Put(table.Settings, domain.NodeOwner, erasedHandoffRow+e.ID, true)
+		return "", erasedHandoffRow.Of(e.ID).Put(tx, true)
 	case rec.Erased, rec.Box != referral.In, string(rec.Case) == e.Says: // the erasure itself knows that case
 		return "", nil
 	case rec.Case != "":
-		c, err := stored.Row[domain.Case](tx, table.Cases, rec.Case, rec.Case)
+		c, err := domain.CasesTable.Row(tx, rec.Case, rec.Case)
 		if err != nil {
 			return "", err
 		}
@@ -103,12 +103,12 @@ func stopErasedArrival(tx domain.Tx, e revocation.Effect) (returned domain.CaseI
 
 // takeErasedMark reports whether a handoff that is new here was erased in work that this node has lost.
 func takeErasedMark(tx domain.Tx, id domain.HandoffID) (bool, error) {
-	wasErased, err := stored.Row[bool](tx, table.Settings, domain.NodeOwner, erasedHandoffRow+string(id))
+	wasErased, err := erasedHandoffRow.Of(id).Value(tx)
 	if err != nil {
 		return false, err
 	}
 	if !wasErased {
 		return false, nil
 	}
-	return true, tx.Delete(table.Settings, domain.NodeOwner, erasedHandoffRow+string(id))
+	return true, erasedHandoffRow.Of(id).Delete(tx)
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
@@ -69,16 +70,16 @@ func RecordHistory(tx domain.Tx, followed ledger.View, base uint64) error {
 		effect := effectPrint(e)
 		p.Heads, p.Deeds = append(p.Heads, e.Hash[:printSize]...), append(p.Deeds, effect[:]...)
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, pastRow, p)
+	return pastRow.Put(tx, p)
 }
 
 // BeginNewFederation prepares the rows of a balai whose cases begin a new federation: what was under way
 // with others ends.
 func BeginNewFederation(tx domain.Tx) error {
-	if err := tx.Delete(table.Settings, domain.NodeOwner, replica.CursorRow); err != nil {
+	if err := replica.CursorRow.Delete(tx); err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, pastRow, pastHistory{First: 1, Parted: true, Gone: true})
+	return pastRow.Put(tx, pastHistory{First: 1, Parted: true, Gone: true})
 }
 
 // Rewind prepares the rows of a node that the federation was recovered without, and that knows
@@ -92,18 +93,20 @@ func Rewind(tx domain.Tx, lost []ledger.Proposal) error {
 	}
 	for i := 0; err == nil && i < len(lost); i++ {
 		next++
-		err = tx.Put(table.Outbox, saidOwner, fmt.Sprintf("%016x", next), lost[i])
+		err = savedProposalsTable.Put(tx, saidOwner, fmt.Sprintf("%016x", next), lost[i])
 	}
 	if err != nil {
 		return err
 	}
 	var already restoration
-	found, err := tx.Get(table.Settings, domain.NodeOwner, restoredRow, &already)
+	found, err := restoredRow.Get(tx, &already)
 	if err != nil || found {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, restoredRow, restoration{Returned: true})
+	return restoredRow.Put(tx, restoration{Returned: true})
 }
+
+var savedProposalsTable = stored.Table[ledger.Proposal]{Name: table.Outbox}
 
 // ReplayLost passes the commands that the federation lost to say, in order, and deletes each once it is answered. A final
 // refusal is an answer: somebody has acted otherwise since. It stops at the first error or at a refusal that is worth
@@ -117,7 +120,7 @@ func ReplayLost(
 			said ledger.Proposal
 		}
 		err := store.View(func(tx domain.Tx) error {
-			return tx.Each(table.Outbox, saidOwner, "", func(id string, decode func(any) error) (bool, error) {
+			return savedProposalsTable.Scan(tx, saidOwner, "", func(id string, decode func(*ledger.Proposal) error) (bool, error) {
 				next.id = id
 				return false, decode(&next.said)
 			})
@@ -177,7 +180,7 @@ func waitFor(store domain.Store, p ledger.Proposal, why ledger.Reason) error {
 // loadPast reads what Rewind wrote, if a return is not over yet.
 func (svc *Service) loadPast(tx domain.Tx) error {
 	var p pastHistory
-	found, err := tx.Get(table.Settings, domain.NodeOwner, pastRow, &p)
+	found, err := pastRow.Get(tx, &p)
 	if err != nil || !found {
 		return err
 	}
@@ -238,10 +241,10 @@ func (svc *Service) rewindCursor(ctx context.Context, at replica.Cursor) (turned
 		}
 		parted := *p
 		parted.Parted = true
-		if err := tx.Put(table.Settings, domain.NodeOwner, pastRow, parted); err != nil {
+		if err := pastRow.Put(tx, parted); err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, replica.CursorRow, common)
+		return replica.CursorRow.Put(tx, common)
 	})
 	if err != nil {
 		return false, fmt.Errorf("go back to event %d: %w", common.N, err)
@@ -260,7 +263,7 @@ func (svc *Service) forgetPast(ctx context.Context) error {
 	if svc.past == nil {
 		return nil
 	}
-	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, pastRow) })
+	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return pastRow.Delete(tx) })
 	if err == nil {
 		svc.past = nil
 	}

@@ -4,14 +4,15 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 )
 
 // Rows of Settings that are ours. The names are stored.
-const (
-	anchorRow   = "anchored"
-	restoredRow = "restored"   // written by a restore; gone once it is reconciled
-	doneRow     = "reconciled" // what came of the last one
-	pastRow     = "past"       // written when a node returns without a part of what it followed
+var (
+	anchorRow   = stored.Setting[anchored]{ID: "anchored"}
+	restoredRow = stored.Setting[restoration]{ID: "restored"}  // written by a restore; gone once it is reconciled
+	doneRow     = stored.Setting[Reconciled]{ID: "reconciled"} // what came of the last one
+	pastRow     = stored.Setting[pastHistory]{ID: "past"}      // written when a node returns without a part of what it followed
 )
 
 // restoration is the row that says that this node is not caught up with the ledger.

@@ -26,10 +26,11 @@ import (
 //   - The packet is the case file as it was offered. Only the balai that has accepted the transfer gets it.
 //   - The copy is the case file as this node has it now. Only the balai that is now responsible for the case gets it.
 //   - A document is the content of one document that is attached to the case. An empty answer means "not yet".
+//   - A bundle is the contents of several small documents.
 //   - The changes are the entries that were added to the case after it was exported. See package changes.
-//   - The confirmation tells the sender of documents how many of them have arrived.
+//   - The confirmation tells the sender of documents how many of them have arrived. An arrival prompts it to ask for that.
 //
-// All parts but the confirmation are encrypted for the caller, and go only to a caller that is known to run release 1.0 or later.
+// All parts but the last two are encrypted for the caller, and go only to a caller that is known to run release 1.0 or later.
 // Any other caller gets Unavailable. size and digest (SHA-256) describe the encrypted bytes.
 //
 // The error is NotFound for every caller who may not have the requested data, so that guessing a name reveals nothing.
@@ -44,6 +45,12 @@ func (svc *Service) OpenPacket(
 			return nil, 0, digest, err
 		}
 		return unsealedAnswer(confirmation)
+	}
+	if isValid && request.Part == packet.PartArrival {
+		if err := svc.documents.NoteArrival(caller, request.Handoff); err != nil {
+			return nil, 0, digest, err
+		}
+		return unsealedAnswer(nil)
 	}
 	if svc.cfg.Releases.Of(caller) != peer.Supported {
 		return nil, 0, digest, errUnsupportedCaller
@@ -84,8 +91,8 @@ func (svc *Service) sealedFileFor(ctx context.Context, caller domain.BalaiCode, 
 	switch request.Part {
 	case packet.PartChanges:
 		return svc.changes.Serve(ctx, caller, request)
-	case packet.PartDocument:
-		return svc.documents.ReadyDocument(ctx, caller, request)
+	case packet.PartDocument, packet.PartBundle:
+		return svc.documents.ReadyDocuments(ctx, caller, request)
 	default:
 		return svc.sealedCaseFile(ctx, caller, request.Handoff, request.Part)
 	}

@@ -88,6 +88,9 @@ func Open(cfg Config) (*Service, error) {
 	// As a safety check after every start, Pull compares all local cases with the ledger once it has caught up.
 	// This is not crash recovery: an interrupted transfer continues because Run finds its command still stored in the outbox.
 	svc.replica.Misaligned.Store(true)
+	if err := outbox.RebuildIndex(context.Background(), svc.cfg.Store); err != nil {
+		return nil, fmt.Errorf("open the handoff service: %w", err)
+	}
 	if err := svc.holdRestored(); err != nil {
 		return nil, fmt.Errorf("open the handoff service: %w", err)
 	}

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/outbox"
 	"serasi/node/referrals/handoff/internal/record"
@@ -78,9 +76,12 @@ type Status struct {
 	Lease LeaseState `json:"-"`
 }
 
+// IsRestoring is Status.Restoring, and reads nothing.
+func (svc *Service) IsRestoring() bool { return svc.replica.Restored.Load() }
+
 // Status returns the current state of the service.
 func (svc *Service) Status() (s Status, err error) {
-	s.Diverged, s.Restoring = svc.replica.Diverged.Load(), svc.replica.Restored.Load()
+	s.Diverged, s.Restoring = svc.replica.Diverged.Load(), svc.IsRestoring()
 	err = svc.cfg.Ledger.View(func(v ledger.View) error {
 		s.Head, _, _ = v.Head()
 		if m, ok := v.Member(ledger.NodeID(svc.cfg.Balai)); ok && m.SealSince != 0 { // a newcomer first reads its own invitation
@@ -101,7 +102,7 @@ func (svc *Service) Status() (s Status, err error) {
 		if err != nil {
 			return err
 		}
-		untold, err := stored.IDsWhere(tx, table.LateAddenda, func(row record.LateAddenda) bool { return row.To == "" })
+		untold, err := record.LateAddendaTable.IDsWhere(tx, func(row record.LateAddenda) bool { return row.To == "" })
 		if err != nil {
 			return err
 		}

@@ -12,7 +12,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff"
 	"serasi/node/tests/nodetest/wait"
@@ -191,7 +190,7 @@ func TestBackdatedArrivalCountsFromItsDayAtBothBalai(t *testing.T) {
 			what string
 		}{{mgl, id, domain.WentAway}, {srk, there, domain.WasReceived}} {
 			steps := must(stored.In(store{b.at.disk, &life{}}.View, func(tx domain.Tx) ([]domain.HistoryEntry, error) {
-				return stored.Rows[domain.HistoryEntry](tx, table.Steps, b.id)
+				return domain.StepsTable.Rows(tx, b.id)
 			}))
 			for _, m := range steps {
 				if m.What == b.what && domain.DayOf(m.At) != came {

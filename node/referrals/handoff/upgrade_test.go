@@ -41,7 +41,7 @@ func (b *balai) record(id domain.HandoffID) (rec handoff.Record) {
 func (b *balai) recordAllergy(id domain.CaseID, to string) {
 	b.write(func(tx domain.Tx) error {
 		allergy := care.Record[care.Allergies]{Case: id, Data: care.Allergies{To: to}}
-		_, err := caseload.SaveRecord(b.cases, tx, head.User, table.Allergies, allergy)
+		_, err := caseload.SaveRecord(b.cases, tx, head.User, care.AllergiesTable, allergy)
 		return err
 	})
 }

@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // recountEvery bounds how long an erasure, which changes no counter, stays unnoticed.
@@ -22,7 +20,7 @@ type recount struct {
 func (s *Service) CountCases() (map[domain.State]int, error) {
 	states := map[domain.State]int{}
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		return stored.All(tx, table.Cases, func(_, _ string, c domain.Case) error {
+		return domain.CasesTable.All(tx, func(_, _ string, c domain.Case) error {
 			states[c.State]++
 			return nil
 		})

@@ -23,7 +23,7 @@ import (
 )
 
 // SettingsRow is the setting that holds the mergers of this balai.
-const SettingsRow = "mergers"
+var SettingsRow = stored.Setting[[]record]{ID: "mergers"}
 
 const (
 	ofMerger  = "merger" // in the audit trail
@@ -85,7 +85,7 @@ func New(cfg Config) *Service {
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Run: s.Run}
+	return feature.Hooks{Events: s.eventHandlers(), Run: s.Run, Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.
@@ -102,14 +102,7 @@ type record struct {
 }
 
 func readRecords(tx domain.Tx) ([]record, error) {
-	return stored.Row[[]record](tx, table.Settings, domain.NodeOwner, SettingsRow)
-}
-
-// AwaitsApproval reads SettingsRow, and reports whether the head of this balai has a merger to approve.
-func AwaitsApproval(decode func(any) error) (bool, error) {
-	var records []record
-	err := decode(&records)
-	return slices.ContainsFunc(records, func(r record) bool { return !r.Done && r.Approved.IsZero() }), err
+	return SettingsRow.Value(tx)
 }
 
 // A Stage says what a merger waits for.
@@ -227,7 +220,7 @@ func (s *Service) Approve(ctx context.Context, by domain.Actor, from domain.Bala
 		}
 		approved = records[i]
 		tx.Line.Why = string(from) + " > " + string(approved.To)
-		return tx.Put(table.Settings, domain.NodeOwner, SettingsRow, records)
+		return SettingsRow.Put(tx, records)
 	})
 	if err != nil {
 		return Merger{}, err

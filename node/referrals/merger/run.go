@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/platform/loop"
@@ -88,7 +87,7 @@ func (s *Service) save(tx domain.Tx, was, now []record) error {
 	if current, err := readRecords(tx); err != nil || !slices.Equal(current, was) {
 		return err // a head has just approved; the next step saves
 	}
-	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	users, err := domain.UsersTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -117,7 +116,7 @@ func (s *Service) save(tx domain.Tx, was, now []record) error {
 	if err := feature.CloseIntake(tx, successor); err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, SettingsRow, now)
+	return SettingsRow.Put(tx, now)
 }
 
 func (s *Service) advance(ctx context.Context, r *record) error {

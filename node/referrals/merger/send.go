@@ -87,7 +87,7 @@ func (s *Service) refill() (err error) {
 // because it stays frozen until the other head approves.
 func casesToMove(tx domain.Tx) ([]domain.CaseID, error) {
 	var open, closed []domain.CaseID
-	err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err := domain.CasesTable.ScanAll(tx, func(_, _ string, decode func(*domain.Case) error) (bool, error) {
 		var c domain.Case
 		err := decode(&c)
 		if c.State == domain.Open {

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/input/photo"
 	"serasi/node/platform/feature"
@@ -178,7 +177,7 @@ func (r *Register) DropScan(ctx context.Context, by domain.Actor, code domain.Ba
 // tableHooks look after reply codes, and the scans of agreements.
 func (*Register) tableHooks() []feature.TableHooks {
 	return []feature.TableHooks{replyCodes, openReferrals, {Table: table.Partners, Files: func(tx domain.Tx, keep func(string)) error {
-		all, err := stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
+		all, err := PartnersTable.Rows(tx, domain.NodeOwner)
 		for _, p := range all {
 			for _, s := range p.Scans {
 				keep(s.ID)

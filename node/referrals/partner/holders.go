@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
@@ -26,8 +25,8 @@ const wayLetter = "letter"
 
 // lettersOf counts a referral that was recalled too: the paper is still there.
 func lettersOf(tx domain.Tx, c domain.Case) (list []feature.Holding, _ error) {
-	sent, err1 := stored.Rows[referral.PartnerReferral](tx, table.Outsides, c.ID)
-	letters, err2 := stored.Rows[letter.Letter](tx, table.Letters, c.ID)
+	sent, err1 := referral.OutsidesTable.Rows(tx, c.ID)
+	letters, err2 := letter.LettersTable.Rows(tx, c.ID)
 	if len(sent) == 0 {
 		return nil, err1
 	}
@@ -63,7 +62,7 @@ func kindsIn(letters []letter.Letter, id domain.HandoffID, p domain.Person) []do
 // addresseesOf lists the offices that got a signed letter without a referral, such as a social report. Their typed
 // name may tell of the person, and a list of holders outlives an erasure. So each is called after its first letter.
 func (r *Register) addresseesOf(tx domain.Tx, c domain.Case) (list []feature.Holding, _ error) {
-	letters, err := stored.Rows[letter.Letter](tx, table.Letters, c.ID)
+	letters, err := letter.LettersTable.Rows(tx, c.ID)
 	letters = slices.DeleteFunc(letters, func(l letter.Letter) bool {
 		neverLeft := !l.State.Final() || !l.Revoked.IsZero() && l.State != letter.Delivered
 		return neverLeft || l.Handoff != "" || l.To.Private || l.Balai != r.cfg.Balai
@@ -93,7 +92,7 @@ func (r *Register) addresseesOf(tx domain.Tx, c domain.Case) (list []feature.Hol
 // come to this balai.
 var openReferrals = feature.TableHooks{
 	Table: table.Outsides,
-	Unfinished: feature.UnfinishedWhere(table.Outsides, func(o referral.PartnerReferral) (bool, []domain.CaseID) {
+	Unfinished: feature.UnfinishedWhere(referral.OutsidesTable, func(o referral.PartnerReferral) (bool, []domain.CaseID) {
 		return o.State == referral.OutsideSent || o.State == referral.OutsideAnswered, []domain.CaseID{o.Case}
 	}),
 }

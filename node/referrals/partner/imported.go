@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -35,14 +34,14 @@ func Keep(tx domain.Tx, code domain.BalaiCode) (Partner, error) {
 // given again, and a consent must never pass to another organisation that way.
 func CodesInUse(tx domain.Tx) (map[domain.BalaiCode]bool, error) {
 	used := map[domain.BalaiCode]bool{}
-	referrals, err := stored.Rows[indexRow](tx, table.OutsideIndex, domain.NodeOwner)
+	referrals, err := outsideIndexTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
 	for _, r := range referrals {
 		used[r.To] = true
 	}
-	return used, stored.All(domain.UnguardedTx(tx), table.Consents, func(_, _ string, c domain.Consent) error {
+	return used, domain.ConsentsTable.All(domain.UnguardedTx(tx), func(_, _ string, c domain.Consent) error {
 		used[c.Recipient], used[domain.BalaiCode(c.Partner)] = true, true
 		return nil
 	})

@@ -7,7 +7,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // Blobs stores the files of partners.
@@ -48,7 +47,7 @@ func (r *Register) markLostScans(partners ...Partner) {
 // LostFiles lists the lost scans of agreements. It is work of the node, and gives out only codes and ids.
 func (r *Register) LostFiles() ([]LostFile, error) {
 	all, err := stored.In(r.cfg.ViewImpersonal, func(tx domain.Tx) ([]Partner, error) {
-		return stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
+		return PartnersTable.Rows(tx, domain.NodeOwner)
 	})
 	r.markLostScans(all...)
 	var lost []LostFile

@@ -34,6 +34,8 @@ type indexRow struct {
 	Times ReferralTimes    `json:"times,omitzero"`
 }
 
+var outsideIndexTable = stored.Table[indexRow]{Name: table.OutsideIndex}
+
 // Refer sends somebody to a partner: it makes the referral with its reply code, which the
 // letter carries. Missing agreements and the like only cause warnings; a missing consent
 // blocks it.
@@ -119,7 +121,7 @@ func (r *Register) send(
 		Warnings: p.Warnings(r.cfg.Today()),
 		Version:  1,
 	}
-	if err := tx.Put(table.ReplyCodes, domain.NodeOwner, hashOf(code), string(o.ID)); err != nil {
+	if err := replyCodesTable.Put(tx, domain.NodeOwner, hashOf(code), string(o.ID)); err != nil {
 		return o, fmt.Errorf("keep a reply code: %w", err)
 	}
 	if err := care.CountInMonth(tx, r.cfg.Today(), 1, in.Bidang.ReferredFigure()); err != nil {
@@ -139,8 +141,10 @@ func (r *Register) send(
 	return o, r.putOutside(tx, o)
 }
 
+var replyCodesTable = stored.Table[string]{Name: table.ReplyCodes}
+
 func isSigned(tx domain.Tx, o referral.PartnerReferral) (bool, error) {
-	letters, err := stored.Rows[letter.Letter](tx, table.Letters, o.Case)
+	letters, err := letter.LettersTable.Rows(tx, o.Case)
 	return slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }), err
 }
 
@@ -171,7 +175,7 @@ func (r *Register) withVisibleText(
 		return o, nil
 	}
 	c, err1 := domain.CaseOf(tx, o.Case)
-	letters, err2 := stored.Rows[letter.Letter](tx, table.Letters, o.Case)
+	letters, err2 := letter.LettersTable.Rows(tx, o.Case)
 	var madeIn []domain.ConfidentialityGroup
 	if slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.Secret() }) {
 		madeIn = domain.ConfidentialityGroups
@@ -231,7 +235,7 @@ func (r *Register) Outsides(
 		if err := tx.May(r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
-		return stored.Each(tx, table.OutsideIndex, domain.NodeOwner, "", func(id string, m indexRow) error {
+		return outsideIndexTable.Each(tx, domain.NodeOwner, "", func(id string, m indexRow) error {
 			if q.Case != "" && m.Case != q.Case || q.Partner != "" && m.To != q.Partner {
 				return nil
 			}
@@ -358,15 +362,15 @@ func (r *Register) changeOutside(
 var errNoLetter = domain.NotFound.Because("there is no such letter")
 
 func indexRowOf(tx domain.Tx, id domain.HandoffID) (indexRow, error) {
-	return stored.Need[indexRow](tx, table.OutsideIndex, domain.NodeOwner, id, errNoLetter)
+	return outsideIndexTable.Need(tx, domain.NodeOwner, id, errNoLetter)
 }
 
 func loadOutside(tx domain.Tx, of domain.CaseID, id domain.HandoffID) (referral.PartnerReferral, error) {
-	return stored.Need[referral.PartnerReferral](tx, table.Outsides, of, id, errNoLetter)
+	return referral.OutsidesTable.Need(tx, of, id, errNoLetter)
 }
 
 func (r *Register) putOutside(tx domain.Tx, o referral.PartnerReferral) error {
-	was, err := stored.Row[indexRow](tx, table.OutsideIndex, domain.NodeOwner, o.ID)
+	was, err := outsideIndexTable.Row(tx, domain.NodeOwner, o.ID)
 	if err != nil {
 		return err
 	}
@@ -374,9 +378,9 @@ func (r *Register) putOutside(tx domain.Tx, o referral.PartnerReferral) error {
 	if err != nil {
 		return err
 	}
-	if err := tx.Put(table.Outsides, string(o.Case), string(o.ID), o); err != nil {
+	if err := referral.OutsidesTable.Put(tx, o.Case, o.ID, o); err != nil {
 		return fmt.Errorf("write letter %s: %w", o.ID, err)
 	}
 	m := indexRow{Case: o.Case, State: o.State, To: o.Partner, Due: o.Due, At: o.At, Times: times.after(o, r.cfg.Now())}
-	return tx.Put(table.OutsideIndex, domain.NodeOwner, string(o.ID), m)
+	return outsideIndexTable.Put(tx, domain.NodeOwner, o.ID, m)
 }

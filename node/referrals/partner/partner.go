@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -34,6 +36,8 @@ type Partner struct {
 	Version uint64          `json:"version"`
 	Changed time.Time       `json:"changed"`
 }
+
+var PartnersTable = stored.Table[Partner]{Name: table.Partners}
 
 // Details are what people write about a partner. The store, REST and the page share this
 // type, so a new text, day or check box is one line here and one in web/partners/partners.templ.

@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/domaintest"
@@ -73,7 +72,7 @@ func (w *world) theCase(state domain.State, shared ...domain.BalaiCode) domain.C
 	id := domain.CaseID(strings.Repeat("c", 32))
 	err := w.store.Update(context.Background(), func(tx domain.Tx) error {
 		err := tx.Put(table.Cases, string(id), string(id), domain.Case{ID: id, Number: "SRK-2026-00001", State: state, Lead: worker.User})
-		old, _ := stored.Rows[domain.Consent](tx, table.Consents, id) // of the call before
+		old, _ := domain.ConsentsTable.Rows(tx, id) // of the call before
 		for _, c := range old {
 			err = errors.Join(err, tx.Delete(table.Consents, string(id), string(c.Recipient)))
 		}

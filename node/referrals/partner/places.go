@@ -7,8 +7,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 const maxPlaces = 10_000
@@ -66,7 +64,7 @@ func (r *Register) FilePlaces(tx domain.Tx, code domain.BalaiCode, in FreePlaces
 // come first, because the directory cuts a long list.
 func (r *Register) Institutions() (list []Partner, err error) {
 	err = r.cfg.ViewImpersonal(func(tx domain.Tx) error {
-		list, err = stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
+		list, err = PartnersTable.Rows(tx, domain.NodeOwner)
 		return err
 	})
 	list = slices.DeleteFunc(list, func(p Partner) bool { return p.Kind != "lks" || p.Ended })

@@ -6,8 +6,6 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/access"
@@ -79,7 +77,7 @@ func (r *Register) FileReply(tx domain.Tx, o referral.PartnerReferral, in referr
 // OpenLettersTo returns the referrals that p may read and answer with an account, the newest first.
 // All others reach it on paper only: those of secret cases, and those without a consent that holds now.
 func (r *Register) OpenLettersTo(tx domain.Tx, p Partner) (list []referral.PartnerReferral, err error) {
-	err = stored.Each(tx, table.OutsideIndex, domain.NodeOwner, "", func(id string, m indexRow) error {
+	err = outsideIndexTable.Each(tx, domain.NodeOwner, "", func(id string, m indexRow) error {
 		if !m.isOpenTo(p) {
 			return nil
 		}
@@ -103,7 +101,7 @@ func (r *Register) OpenLetterTo(tx domain.Tx, p Partner, id domain.HandoffID) (n
 		return none, false, nil
 	}
 	var m indexRow
-	if _, err := tx.Get(table.OutsideIndex, domain.NodeOwner, string(id), &m); err != nil || !m.isOpenTo(p) {
+	if _, err := outsideIndexTable.Get(tx, domain.NodeOwner, id, &m); err != nil || !m.isOpenTo(p) {
 		return none, false, err
 	}
 	tx = domain.UnguardedTx(tx) // no authorizer knows a partner: the person's consent decides

@@ -7,8 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -66,7 +64,7 @@ func (m indexRow) times(tx domain.Tx, id domain.HandoffID) (ReferralTimes, error
 
 // TimesOfReferrals returns those of all referrals to partners. It asks no permission.
 func TimesOfReferrals(tx domain.Tx) (all []ReferralTimes, err error) {
-	err = stored.Each(tx, table.OutsideIndex, domain.NodeOwner, "", func(id string, m indexRow) error {
+	err = outsideIndexTable.Each(tx, domain.NodeOwner, "", func(id string, m indexRow) error {
 		times, err := m.times(tx, domain.HandoffID(id))
 		all = append(all, times)
 		return err
@@ -76,7 +74,7 @@ func TimesOfReferrals(tx domain.Tx) (all []ReferralTimes, err error) {
 
 // EndReferralsOf is for a case that is being erased, whose letters nobody can answer or close afterwards.
 func EndReferralsOf(tx domain.Tx, id domain.CaseID, now time.Time) error {
-	letters, err := stored.Rows[referral.PartnerReferral](tx, table.Outsides, id)
+	letters, err := referral.OutsidesTable.Rows(tx, id)
 	for _, o := range letters {
 		m, err := indexRowOf(tx, o.ID)
 		if errors.Is(err, domain.NotFound) {
@@ -89,7 +87,7 @@ func EndReferralsOf(tx domain.Tx, id domain.CaseID, now time.Time) error {
 			return err
 		}
 		m.Times.Ended = cmp.Or(m.Times.Ended, now)
-		if err := tx.Put(table.OutsideIndex, domain.NodeOwner, string(o.ID), m); err != nil {
+		if err := outsideIndexTable.Put(tx, domain.NodeOwner, o.ID, m); err != nil {
 			return err
 		}
 	}

@@ -109,7 +109,7 @@ func (r *Register) Partners(_ context.Context, by domain.Actor, text string) (li
 		if err := r.cfg.Authorizer.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
-		list, err = stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
+		list, err = PartnersTable.Rows(tx, domain.NodeOwner)
 		return err
 	})
 	r.markLostScans(list...)
@@ -134,9 +134,9 @@ func (r *Register) rightToLook(tx domain.Tx, by domain.Actor) domain.Action {
 
 // Load reads a partner and asks no permission. The error is NotFound.
 func Load(tx domain.Tx, code domain.BalaiCode) (Partner, error) {
-	return stored.Need[Partner](tx, table.Partners, domain.NodeOwner, code, domain.NotFound.Because("there is no such partner"))
+	return PartnersTable.Need(tx, domain.NodeOwner, code, domain.NotFound.Because("there is no such partner"))
 }
 
 func putPartner(tx domain.Tx, p Partner) error {
-	return registerhistory.Put(tx, table.Partners, string(p.Code), p, p.Changed)
+	return registerhistory.Put(tx, PartnersTable, string(p.Code), p, p.Changed)
 }

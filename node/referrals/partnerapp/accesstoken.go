@@ -14,7 +14,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/partner"
 )
 
@@ -22,9 +21,10 @@ import (
 // ask for one before each call, and a cached one survives a restart. It ends with the token that it stands for.
 const (
 	accessPrefix = "serasi_akses1_" // then partner, token id, Unix time of its end and signature, with dots between
-	accessKeyRow = "key of access tokens"
 	accessLife   = time.Hour
 )
+
+var accessKeyRow = stored.Setting[string]{ID: "key of access tokens"}
 
 func signAccessToken(key string, code domain.BalaiCode, t tokenRow, ends int64) string {
 	claims := fmt.Sprintf("%s%s.%s.%d", accessPrefix, code, t.id(), ends)
@@ -34,7 +34,7 @@ func signAccessToken(key string, code domain.BalaiCode, t tokenRow, ends int64) 
 }
 
 func accessKey(tx domain.Tx) (string, error) {
-	return stored.Row[string](tx, table.Settings, domain.NodeOwner, accessKeyRow)
+	return accessKeyRow.Value(tx)
 }
 
 // AccessToken returns a short-lived token for a caller. The error is Unknown if the caller came with one itself.
@@ -49,7 +49,7 @@ func (s *Service) AccessToken(ctx context.Context, c Caller) (token string, life
 			return err
 		}
 		key = rand.Text() + rand.Text()
-		return tx.Put(table.Settings, domain.NodeOwner, accessKeyRow, key)
+		return accessKeyRow.Put(tx, key)
 	})
 	if err != nil {
 		return "", 0, err

@@ -83,6 +83,8 @@ type appRow struct {
 	Version uint64     `json:"version"`
 }
 
+var appsTable = stored.Table[appRow]{Name: table.Apps}
+
 type tokenRow struct {
 	Hash    string    `json:"hash"`
 	Through string    `json:"through,omitempty"`
@@ -118,19 +120,19 @@ func (s *Service) now() time.Time { return s.cfg.Clock().UTC().Round(0) }
 var errNoApp = domain.NotFound.Because("this partner has no program")
 
 func load(tx domain.Tx, code domain.BalaiCode) (row appRow, err error) {
-	if found, err := tx.Get(table.Apps, domain.NodeOwner, string(code), &row); err != nil || !found {
+	if found, err := appsTable.Get(tx, domain.NodeOwner, code, &row); err != nil || !found {
 		return appRow{Partner: code}, cmp.Or(err, errNoApp)
 	}
 	return row, nil
 }
 
 func allRows(tx domain.Tx) ([]appRow, error) {
-	return stored.Rows[appRow](tx, table.Apps, domain.NodeOwner)
+	return appsTable.Rows(tx, domain.NodeOwner)
 }
 
 func (row *appRow) save(tx domain.Tx) error {
 	row.Version++
-	return tx.Put(table.Apps, domain.NodeOwner, string(row.Partner), row)
+	return appsTable.Put(tx, domain.NodeOwner, row.Partner, *row)
 }
 
 // Hooks implements feature.Feature.

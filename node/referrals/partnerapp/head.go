@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 )
@@ -40,7 +39,7 @@ type AppCandidate struct {
 }
 
 func candidates(tx domain.Tx, rows []appRow) (list []AppCandidate, err error) {
-	all, err := stored.Rows[partner.Partner](tx, table.Partners, domain.NodeOwner)
+	all, err := partner.PartnersTable.Rows(tx, domain.NodeOwner)
 	for _, p := range all {
 		if !p.Ended && !slices.ContainsFunc(rows, func(row appRow) bool { return row.Partner == p.Code }) {
 			list = append(list, AppCandidate{p.Code, p.Name})
@@ -189,7 +188,7 @@ func (s *Service) AddToken(ctx context.Context, by domain.Actor, code domain.Bal
 			return err
 		}
 		row.Tokens, row.Off = append(row.Tokens, t), time.Time{}
-		return tx.Put(table.AppTokens, domain.NodeOwner, t.Hash, row.ref(t))
+		return access.AppTokensTable.Put(tx, domain.NodeOwner, t.Hash, row.ref(t))
 	})
 	if err == nil {
 		app.Tokens[len(app.Tokens)-1].Secret = secret
@@ -254,10 +253,10 @@ func (s *Service) Revoke(ctx context.Context, by domain.Actor, code domain.Balai
 	})
 }
 
-const openDataRow = "open data"
+var openDataRow = stored.Setting[bool]{ID: "open data"}
 
 func openData(tx domain.Tx) (bool, error) {
-	return stored.Row[bool](tx, table.Settings, domain.NodeOwner, openDataRow)
+	return openDataRow.Value(tx)
 }
 
 // SetOpenData gives the scope Directory to everybody, or takes it back.
@@ -267,6 +266,6 @@ func (s *Service) SetOpenData(ctx context.Context, by domain.Actor, on bool) err
 		what = "open data off"
 	}
 	return s.cfg.Write(ctx, by, Right, what, func(tx *domain.GuardedTx) error {
-		return tx.Put(table.Settings, domain.NodeOwner, openDataRow, on)
+		return openDataRow.Put(tx, on)
 	})
 }

@@ -16,14 +16,14 @@ import (
 func (s *Service) RevocationRules() revocation.Rules {
 	return revocation.Rules{
 		{Table: table.Apps, Topic: "scopes", Read: readWithheldScopes, Apply: s.withholdScopes},
-		{Table: table.Settings, Topic: "open data", OnlyRow: openDataRow, Read: readOpenDataEnd, Apply: s.endOpenData},
+		{Table: table.Settings, Topic: "open data", OnlyRow: openDataRow.ID, Read: readOpenDataEnd, Apply: s.endOpenData},
 	}
 }
 
 // readWithheldScopes lists the scopes that a program does not have.
 func readWithheldScopes(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
 	var row appRow
-	known, err = tx.Get(table.Apps, domain.NodeOwner, e.ID, &row)
+	known, err = appsTable.Get(tx, domain.NodeOwner, e.ID, &row)
 	withheld := slices.DeleteFunc(slices.Clone(Scopes), func(scope Scope) bool { return slices.Contains(row.Scopes, scope) })
 	return strings.Join(domain.StringsOf(withheld...), " "), known, err
 }
@@ -50,7 +50,7 @@ func (s *Service) withholdScopes(ctx context.Context, e revocation.Effect) error
 
 func readOpenDataEnd(tx domain.Tx, _ revocation.Effect) (says string, known bool, err error) {
 	var isOpen bool
-	known, err = tx.Get(table.Settings, domain.NodeOwner, openDataRow, &isOpen)
+	known, err = openDataRow.Get(tx, &isOpen)
 	if !isOpen {
 		says = revocation.Ended
 	}
@@ -66,10 +66,10 @@ func (s *Service) endOpenData(ctx context.Context, _ revocation.Effect) error {
 		if !isOpen {
 			return nil
 		}
-		if err := tx.Put(table.Settings, domain.NodeOwner, openDataRow, false); err != nil {
+		if err := openDataRow.Put(tx, false); err != nil {
 			return err
 		}
-		return s.recordRepetition(tx, openDataRow)
+		return s.recordRepetition(tx, openDataRow.ID)
 	})
 }
 

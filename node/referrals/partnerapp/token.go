@@ -156,7 +156,7 @@ func (s *Service) revoke(tx domain.Tx, row *appRow, ends func(tokenRow) bool) er
 		if ref != "" && ref != row.ref(t) { // the counter belongs to another partner by now
 			continue
 		}
-		if err := tx.Put(table.AppTokens, domain.NodeOwner, t.Hash, ""); err != nil {
+		if err := access.AppTokensTable.Put(tx, domain.NodeOwner, t.Hash, ""); err != nil {
 			return err
 		}
 	}

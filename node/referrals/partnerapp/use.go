@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/loop"
 )
@@ -57,6 +58,8 @@ type useRow struct {
 	Errors []AppCall            `json:"errors,omitempty"`
 }
 
+var appUseTable = stored.Table[useRow]{Name: table.AppUse}
+
 func (u *useRow) add(later useRow) {
 	if u.Days == nil {
 		u.Days = map[domain.Day]Given{}
@@ -89,7 +92,7 @@ func (s *Service) Note(of domain.BalaiCode, call AppCall, gave Given) {
 }
 
 func (s *Service) storedUse(tx domain.Tx, of domain.BalaiCode) (row useRow, err error) {
-	_, err = tx.Get(table.AppUse, domain.NodeOwner, string(of), &row)
+	_, err = appUseTable.Get(tx, domain.NodeOwner, of, &row)
 	first := s.cfg.Today().Plus(1 - UseDays)
 	maps.DeleteFunc(row.Days, func(day domain.Day, _ Given) bool { return day < first })
 	return row, err
@@ -141,7 +144,7 @@ func (s *Service) saveUse(ctx context.Context) error {
 				return err
 			}
 			row.add(*more)
-			if err := tx.Put(table.AppUse, domain.NodeOwner, string(of), row); err != nil {
+			if err := appUseTable.Put(tx, domain.NodeOwner, of, row); err != nil {
 				return err
 			}
 		}

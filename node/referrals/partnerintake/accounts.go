@@ -99,7 +99,7 @@ func (svc *StaffService) AddAccount(
 		if err != nil {
 			return a, err
 		}
-		return a, svc.passStepsOn(tx)
+		return a, svc.UpdateStandIns(tx)
 	})
 }
 
@@ -139,7 +139,7 @@ func (svc *StaffService) ChangeAccount(
 		if err != nil {
 			return a, err
 		}
-		return a, svc.passStepsOn(tx)
+		return a, svc.UpdateStandIns(tx)
 	})
 }
 

@@ -4,7 +4,7 @@ import "serasi/node/platform/feature"
 
 // Hooks implements feature.Feature.
 func (svc *StaffService) Hooks() feature.Hooks {
-	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks()}
+	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks(), Tasks: Tasks(svc.cfg.Cases)}
 }
 
 // eventHandlers returns the handlers of domain events.

@@ -12,12 +12,12 @@ import (
 )
 
 func allCards(tx domain.Tx) ([]Card, error) {
-	return stored.Rows[Card](tx, table.PartnerReferralCards, domain.NodeOwner)
+	return PartnerReferralCardsTable.Rows(tx, domain.NodeOwner)
 }
 
 // cardsWhere is for lists, which come often. The caller must not change what the cards point to.
 func (c *core) cardsWhere(tx domain.Tx, want func(*Card) bool) (list []*Card, err error) {
-	all, err := c.cards.All(tx, table.PartnerReferralCards)
+	all, err := c.cards.All(tx, PartnerReferralCardsTable.ReadOnly)
 	for _, k := range all {
 		if want(k) {
 			list = append(list, k)
@@ -41,20 +41,20 @@ func (s senders) of(tx domain.Tx, code domain.BalaiCode) (p partner.Partner, err
 
 func putCard(tx domain.Tx, k Card) error {
 	var former Card
-	if _, err := tx.Get(table.PartnerReferralCards, domain.NodeOwner, string(k.ID), &former); err != nil {
+	if _, err := PartnerReferralCardsTable.Get(tx, domain.NodeOwner, k.ID, &former); err != nil {
 		return err
 	}
 	counted := addPending(tx, k.Partner, k.pending()-former.pending())
 	if counted != nil {
 		return counted
 	}
-	return tx.Put(table.PartnerReferralCards, domain.NodeOwner, string(k.ID), k)
+	return PartnerReferralCardsTable.Put(tx, domain.NodeOwner, k.ID, k)
 }
 
 func deleteCard(tx domain.Tx, k Card) error {
 	counted := addPending(tx, k.Partner, -k.pending())
 	if k.Print != "" { // else a number that works again would tell that its case has ended
-		counted = cmp.Or(counted, tx.Put(table.Settings, domain.NodeOwner, usedPrefix+string(k.ID), true))
+		counted = cmp.Or(counted, usedRows.Of(k.ID).Put(tx, true))
 	}
 	if counted != nil {
 		return counted
@@ -107,14 +107,14 @@ func (svc *StaffService) freeRoom(ctx context.Context) error {
 	})
 }
 
-// usedPrefix and the id of a card that is gone say that a program has used its number.
-const usedPrefix = "used referral "
+// usedRows and the id of a card that is gone say that a program has used its number.
+var usedRows = stored.Setting[bool]{ID: "used referral "}
 
-// pendingPrefix and the code of a partner name the count of its pending cards.
-const pendingPrefix = "pending referrals "
+// pendingRows and the code of a partner name the count of its pending cards.
+var pendingRows = stored.Setting[int]{ID: "pending referrals "}
 
 func pendingOf(tx domain.Tx, of domain.BalaiCode) (int, error) {
-	return stored.Row[int](tx, table.Settings, domain.NodeOwner, pendingPrefix+string(of))
+	return pendingRows.Of(of).Value(tx)
 }
 
 func addPending(tx domain.Tx, of domain.BalaiCode, change int) error {
@@ -122,7 +122,7 @@ func addPending(tx domain.Tx, of domain.BalaiCode, change int) error {
 	if err != nil || change == 0 {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, pendingPrefix+string(of), max(0, n+change))
+	return pendingRows.Of(of).Put(tx, max(0, n+change))
 }
 
 // checkRoom bounds what a stolen account can store.

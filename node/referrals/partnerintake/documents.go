@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/input/photo"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
@@ -85,7 +83,7 @@ func (c *core) storeDocuments(ctx context.Context, id ID, list []NewDocument) (s
 }
 
 func keepDocuments(tx domain.Tx, keep func(name string)) error {
-	return stored.All(tx, table.PartnerReferrals, func(_, _ string, file ReferralFile) error {
+	return partnerReferralsTable.All(tx, func(_, _ string, file ReferralFile) error {
 		for _, d := range file.Documents {
 			keep(d.Blob)
 		}

@@ -12,7 +12,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/partner"
 )
 
@@ -98,7 +97,7 @@ var errNumberUsed = domain.Conflict.Because("you have sent another referral unde
 
 // checkNew refuses the number of a referral whose card has expired, and a partner with too many unanswered referrals.
 func checkNew(tx domain.Tx, k Card) error {
-	gone, err := tx.Get(table.Settings, domain.NodeOwner, usedPrefix+string(k.ID), new(bool))
+	gone, err := usedRows.Of(k.ID).Get(tx, new(bool))
 	if err != nil || gone {
 		return cmp.Or(err, errNumberUsed)
 	}

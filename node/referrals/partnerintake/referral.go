@@ -10,6 +10,8 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 )
 
@@ -160,6 +162,8 @@ type ReferralFile struct {
 	Subject   Subject            `json:"subject,omitempty" doc:"How the partner's program identifies the person; later messages are compared with it"`
 }
 
+var partnerReferralsTable = stored.Table[ReferralFile]{Name: table.PartnerReferrals}
+
 // A Card is what lists and the task index need of a referral. It outlives the file, and names no person.
 type Card struct {
 	ID              ID                            `json:"id"`
@@ -207,6 +211,8 @@ type Card struct {
 	Review ReviewReason   `json:"review,omitempty"` // why a supervisor should check it
 	Twin   string         `json:"twin,omitempty"`   // for ReviewSplit: the number of the other referral
 }
+
+var PartnerReferralCardsTable = stored.Table[Card]{Name: table.PartnerReferralCards}
 
 // Outsider is the partner of a card as consents name it.
 func (k Card) Outsider(balai domain.BalaiCode, name string) caseload.Outsider {

@@ -75,7 +75,7 @@ func (svc *StaffService) fileIsOld(tx domain.Tx, k *Card) (bool, error) {
 func cardsByID(tx domain.Tx, ids []string) (cards []Card, err error) {
 	for _, id := range ids {
 		var k Card
-		if found, err := tx.Get(table.PartnerReferralCards, domain.NodeOwner, id, &k); err != nil {
+		if found, err := PartnerReferralCardsTable.Get(tx, domain.NodeOwner, id, &k); err != nil {
 			return nil, err
 		} else if found {
 			cards = append(cards, k)
@@ -91,13 +91,7 @@ func (svc *StaffService) tableHooks() []feature.TableHooks {
 		Label:      domain.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
 		Sweep:      svc.Sweep,
 		Files:      keepDocuments,
-		Unfinished: feature.UnfinishedWhere(table.PartnerReferralCards, func(k Card) (bool, []domain.CaseID) { return k.State == Sent, nil }),
-		Mend: func(ctx context.Context) error {
-			// The two steps do not depend on each other, so each is tried.
-			passErr := svc.cfg.Store.Update(ctx, svc.passStepsOn)
-			markErr := svc.cfg.Store.Update(ctx, svc.markForReview)
-			return cmp.Or(passErr, markErr)
-		},
+		Unfinished: feature.UnfinishedWhere(PartnerReferralCardsTable, func(k Card) (bool, []domain.CaseID) { return k.State == Sent, nil }),
 		Search: func(tx domain.Tx, see func(feature.Row)) error {
 			cards, err := allCards(tx)
 			for _, k := range cards {
@@ -105,7 +99,7 @@ func (svc *StaffService) tableHooks() []feature.TableHooks {
 				row := feature.Row{Owner: id, ID: id, Key: id, Number: k.Number, Day: domain.DayOf(k.Changed.In(svc.cfg.Zone))}
 				if row.Cases = []domain.CaseID{k.Case}; k.Case == "" {
 					var file ReferralFile
-					_, failed := tx.Get(table.PartnerReferrals, id, id, &file)
+					_, failed := partnerReferralsTable.Get(tx, id, id, &file)
 					err = cmp.Or(err, failed)
 					row.Who, row.Waits = feature.WhoIs(file.claims()...), slices.Contains(Chain[1:], k.State)
 				}

@@ -7,8 +7,6 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // cardFormat marks a program's referral whose messages were compared with its person. Release fab82646 wrote
@@ -44,8 +42,8 @@ func subjectInNotes(text string) (s Subject) {
 	return s
 }
 
-// markForReview migrates the cards without a format. It runs at each start, because a restore may bring them back.
-func (svc *StaffService) markForReview(tx domain.Tx) error {
+// MarkForReview migrates the cards without a format. It runs at each start, because a restore may bring them back.
+func (svc *StaffService) MarkForReview(tx domain.Tx) error {
 	cards, err := allCards(tx)
 	if err != nil {
 		return err
@@ -57,7 +55,7 @@ func (svc *StaffService) markForReview(tx domain.Tx) error {
 			continue
 		}
 		rec := &record{Card: k}
-		rec.file, err = stored.Row[ReferralFile](tx, table.PartnerReferrals, string(k.ID), string(k.ID))
+		rec.file, err = partnerReferralsTable.Row(tx, string(k.ID), string(k.ID))
 		if err != nil {
 			return err
 		}

@@ -12,7 +12,6 @@ import (
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/partner"
@@ -74,7 +73,7 @@ func (c *core) load(tx domain.Tx, id ID) (*record, error) {
 		return nil, errNoReferral
 	}
 	var k Card
-	if found, err := tx.Get(table.PartnerReferralCards, domain.NodeOwner, string(id), &k); err != nil || !found {
+	if found, err := PartnerReferralCardsTable.Get(tx, domain.NodeOwner, id, &k); err != nil || !found {
 		return nil, cmp.Or(err, errNoReferral)
 	}
 	return c.complete(tx, k)
@@ -89,7 +88,7 @@ func (c *core) completeFrom(tx domain.Tx, k Card, known senders) (rec *record, e
 	if rec.sender, err = known.of(tx, k.Partner); err != nil || k.Shredded {
 		return rec, err
 	}
-	if _, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &rec.file); err != nil || k.Consent == "" {
+	if _, err := partnerReferralsTable.Get(tx, k.ID, k.ID, &rec.file); err != nil || k.Consent == "" {
 		return rec, err
 	}
 	rec.progress, err = c.cfg.Cases.ProgressFor(tx, k.Case, k.Outsider(c.cfg.Balai, ""))
@@ -120,7 +119,7 @@ func (c *core) save(tx domain.Tx, rec *record) error {
 	if err := putCard(tx, rec.Card); err != nil {
 		return err
 	}
-	return tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file)
+	return partnerReferralsTable.Put(tx, rec.ID, rec.ID, rec.file)
 }
 
 // send puts a referral before the balai, with the time that the balai has for its answer.

@@ -69,11 +69,11 @@ func (c *core) followClosedAccount(tx domain.Tx, closed feature.ClosedAccount) e
 	if !closed.OfPartner {
 		return nil // what the balai owes waits for roles
 	}
-	return c.passStepsOn(tx)
+	return c.UpdateStandIns(tx)
 }
 
-// passStepsOn brings the stand-ins of all referrals up to the accounts as they are.
-func (c *core) passStepsOn(tx domain.Tx) error {
+// UpdateStandIns brings the stand-ins of all referrals up to the accounts as they are.
+func (c *core) UpdateStandIns(tx domain.Tx) error {
 	cards, err := allCards(tx)
 	for _, k := range cards {
 		if !k.State.Unsent() {

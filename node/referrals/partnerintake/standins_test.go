@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"serasi/node/domain"
-	"serasi/node/office/tasklist"
 	"serasi/node/referrals/partnerintake"
 )
 
@@ -57,9 +56,9 @@ func TestAnUrgentSignaturePassesToTheNextRole(t *testing.T) {
 	w.todo(volunteer, 0)
 	w.is(domain.NotFound, desk.Advance(ctx, section, plain, 3, "2/PKS"))
 	w.is(nil, desk.Advance(ctx, section, urgent, 3, "1/PKS"))
-	w.waitsFor(tasklist.PartnerStranded, supervisor, head)
+	w.waitsFor(partnerintake.PartnerStranded, supervisor, head)
 	w.todo(w.agent(partnerintake.Manager), 1)
-	w.waitsFor(tasklist.PartnerStranded)
+	w.waitsFor(partnerintake.PartnerStranded)
 }
 
 func TestWhatIsReturnedToAClosedAccountWaitsForAnother(t *testing.T) {
@@ -71,5 +70,5 @@ func TestWhatIsReturnedToAClosedAccountWaitsForAnother(t *testing.T) {
 	w.todo(w.manager, 1)
 	w.close(w.manager)
 	w.todo(other, 0)
-	w.waitsFor(tasklist.PartnerStranded, supervisor, head)
+	w.waitsFor(partnerintake.PartnerStranded, supervisor, head)
 }

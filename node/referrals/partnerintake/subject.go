@@ -7,8 +7,6 @@ import (
 	"unicode"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A Subject says whom a message or a referral is about.
@@ -145,7 +143,7 @@ func (c *core) eraseSubject(tx domain.Tx, k *Card) error {
 	if k.Shredded || len(k.Labels) == 0 || c.followUpEnded(*k) {
 		return nil
 	}
-	file, err := stored.Row[ReferralFile](tx, table.PartnerReferrals, string(k.ID), string(k.ID))
+	file, err := partnerReferralsTable.Row(tx, string(k.ID), string(k.ID))
 	k.Erased = &erasedSubject{Salt: c.cfg.NewID()}
 	k.Erased.Digests = k.Erased.digest(file.Person())
 	return err

@@ -19,6 +19,7 @@ import (
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/partnerintake"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 const password = "sebelas ikan di kolam"
@@ -104,8 +105,8 @@ func newWorldWithoutIndex(t testing.TB) *world {
 		},
 		Index: index{}, Blobs: struct{ caseload.Blobs }{},
 	}))
-	w.taskIndex = tasklist.Over(w.cases)
-	w.store.Wrote = w.taskIndex.Wrote
+	w.taskIndex = tasktest.IndexOver(w.cases)
+	w.store.KeepHistory()
 	w.partners = must(partner.Open(partner.Config{Base: base, Cases: w.cases}))
 	w.cfg = partnerintake.Config{Base: base, Accounts: w.accounts, Cases: w.cases, Partners: w.partners, Blobs: struct{ partner.Blobs }{}}
 	w.StaffService = must(partnerintake.Open(w.cfg))

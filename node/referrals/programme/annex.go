@@ -69,7 +69,7 @@ func (s *Service) annex(ctx context.Context, by domain.Actor, act domain.Action,
 			return err
 		}
 		var card letter.Filing
-		_, cardErr := r.Get(table.LetterCards, domain.NodeOwner, b.ID, &card)
+		_, cardErr := filingsTable.Get(r, domain.NodeOwner, b.ID, &card)
 		named, _, err := s.nameable(r, b, Sent)
 		if err := cmp.Or(cardErr, err); err != nil {
 			return err
@@ -105,6 +105,8 @@ func (s *Service) annex(ctx context.Context, by domain.Actor, act domain.Action,
 	})
 	return stored.ZeroOnError(a, err)
 }
+
+var filingsTable = stored.ReadOnly[letter.Filing]{Name: table.LetterCards}
 
 // AnnexTable is the list of names as a file, for whoever may export. The office fills in its last
 // column, and the file can then be imported as it is.

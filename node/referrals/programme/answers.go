@@ -6,14 +6,13 @@ import (
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
-	return feature.Hooks{Events: s.eventHandlers(), Shares: s.shares()}
+	return feature.Hooks{Events: s.eventHandlers(), Shares: s.shares(), Tasks: Tasks()}
 }
 
 // eventHandlers returns the handlers of domain events.
@@ -39,7 +38,7 @@ func answerDeath(tx domain.Tx, d feature.Death) error {
 }
 
 func leaveDrafts(tx domain.Tx, id domain.CaseID) error {
-	all, err := stored.Rows[Nomination](tx, table.Nominees, id)
+	all, err := NomineesTable.Rows(tx, id)
 	if err != nil {
 		return err
 	}
@@ -55,7 +54,7 @@ func leaveDrafts(tx domain.Tx, id domain.CaseID) error {
 
 func (n Nomination) leaveDraft(tx domain.Tx) error {
 	var b Batch
-	if found, err := tx.Get(table.Proposals, domain.NodeOwner, n.Proposal, &b); err != nil || !found {
+	if found, err := ProposalsTable.Get(tx, domain.NodeOwner, n.Proposal, &b); err != nil || !found {
 		return err
 	}
 	return b.remove(tx, n.Case)
@@ -79,7 +78,7 @@ func answerJoined(tx domain.Tx, j feature.Joined) error {
 	}
 	var open []member
 	for _, c := range cases {
-		all, also := stored.Rows[Nomination](tx, table.Nominees, c.ID)
+		all, also := NomineesTable.Rows(tx, c.ID)
 		err = errors.Join(err, also)
 		for _, n := range all {
 			state, _, also := n.Standing(tx)

@@ -8,8 +8,6 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
 
@@ -21,15 +19,15 @@ func (s *Service) shares() []feature.Share {
 const wayProposal = "proposal"
 
 func (s *Service) proposalsOf(tx domain.Tx, c domain.Case) (list []feature.Holding, _ error) {
-	all, err := stored.Rows[Nomination](tx, table.Nominees, c.ID)
+	all, err := NomineesTable.Rows(tx, c.ID)
 	for _, n := range all {
 		if n.Sent == "" {
 			continue
 		}
 		var b Batch
 		var cover letter.CardRow
-		_, err1 := tx.Get(table.Proposals, domain.NodeOwner, n.Proposal, &b)
-		_, err2 := tx.Get(table.LetterCards, domain.NodeOwner, n.Proposal, &cover)
+		_, err1 := ProposalsTable.Get(tx, domain.NodeOwner, n.Proposal, &b)
+		_, err2 := letter.LetterCardsTable.Get(tx, domain.NodeOwner, n.Proposal, &cover)
 		p, err3 := domain.PersonOf(tx, c)
 		signed, err4 := s.signedEntry(tx, n, p)
 		err = errors.Join(err, err1, err2, err3, err4)

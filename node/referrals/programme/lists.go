@@ -9,7 +9,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 var titles = map[string]string{
@@ -56,7 +55,7 @@ func checkOwnLists(l letter.OwnLists) error {
 // Lists returns what the balai added. It names nobody, so all staff may read it.
 func (s *Service) Lists(ctx context.Context, by domain.Actor) (l letter.OwnLists, err error) {
 	err = s.cfg.Authorize(ctx, by, domain.ReadStatus, ofLists, func(tx domain.Tx) error {
-		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &l)
+		_, err := letter.OwnListsRow.Get(tx, &l)
 		return err
 	})
 	return l, err
@@ -67,13 +66,13 @@ func (s *Service) SetLists(ctx context.Context, by domain.Actor, version uint64,
 	l.Version = version + 1
 	return l, s.cfg.Write(ctx, by, domain.SetUp, ofLists, func(tx *domain.GuardedTx) error {
 		var was letter.OwnLists
-		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &was)
+		_, err := letter.OwnListsRow.Get(tx, &was)
 		if err := cmp.Or(err, checkOwnLists(l)); err != nil {
 			return err
 		}
 		if was.Version != version {
 			return domain.Stale(was, l)
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, letter.OwnListsRow, l)
+		return letter.OwnListsRow.Put(tx, l)
 	})
 }

@@ -9,7 +9,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
-	"serasi/node/office/tasklist"
+	"serasi/node/domain/todo"
 	"serasi/node/referrals/programme"
 )
 
@@ -19,31 +19,31 @@ func TestOneLetterForManyUntilEachIsAnswered(t *testing.T) {
 	w.is(second(w.propose(ani, "PKH", siti, joko)), domain.Forbidden)
 	stale := must(w.propose(ani, "PKH", siti))[0]
 	p := must(w.propose(budi, "PKH", joko))[0]
-	w.equal([]any{p.ID == stale.ID, len(p.People), w.tasks(head, tasklist.ProposalToSign)}, "[true 1 1]")
+	w.equal([]any{p.ID == stale.ID, len(p.People), w.tasks(head, programme.ProposalToSign)}, "[true 1 1]")
 	w.is(second(w.propose(ani, "PKH", siti)), domain.Invalid)
 	w.is(second(w.Annex(ctx, head, p.ID)), domain.Conflict)
 	w.is(second(w.Sign(ctx, head, p.ID, stale.Version, programme.ProposalSigning{})), domain.Conflict)
 	w.is(second(w.Sign(ctx, ani, p.ID, p.Version, programme.ProposalSigning{})), domain.Forbidden)
 
 	p = w.sign(p)
-	w.equal([]any{p.Letter.Number, p.Due, w.printed(p), w.tasks(ani, tasklist.ProposalSilent)}, "[1/2026 2026-12-02 [Siti Joko] 0]")
+	w.equal([]any{p.Letter.Number, p.Due, w.printed(p), w.tasks(ani, programme.ProposalSilent)}, "[1/2026 2026-12-02 [Siti Joko] 0]")
 	w.is(second(w.Annex(ctx, ani, p.ID)), domain.Forbidden)
 	w.is(second(w.letters.Correct(ctx, head, p.Letter.ID)), domain.Conflict)
 	w.equal(strings.Contains(string(must(w.letters.Get(ctx, ani, p.Letter.ID)).Letter.File()), "Joko"), "false")
 
 	w.now = w.now.AddDate(0, 0, 31)
-	w.equal([]any{must(w.List(ctx, ani, programme.Query{})).Counts, w.tasks(ani, tasklist.ProposalSilent)}, "[map[overdue:1] 1]")
+	w.equal([]any{must(w.List(ctx, ani, programme.Query{})).Counts, w.tasks(ani, programme.ProposalSilent)}, "[map[overdue:1] 1]")
 	w.is(w.answer(ani, p, programme.Refused, joko), domain.Forbidden)
 	w.is(w.answer(ani, p, programme.Granted, siti), nil)
 	w.is(w.answer(ani, p, programme.Refused, siti), domain.Conflict)
-	w.equal([]int{w.tasks(ani, tasklist.ProposalSilent), w.tasks(budi, tasklist.ProposalSilent)}, "[0 1]")
+	w.equal([]int{w.tasks(ani, programme.ProposalSilent), w.tasks(budi, programme.ProposalSilent)}, "[0 1]")
 	w.equal(must(w.Table(ctx, ani, programme.Query{}, domain.English)).Rows,
 		"[[SRK-2026-00001 PKH Dinsos 1/2026 2026-12-02 Granted 2026-12-03]]")
 
 	mistake := w.file(siti).Care.Programmes[1]
 	mistake.Data.State = "diusulkan"
 	must(w.cases.Care().Programmes.Edit(ctx, ani, siti, mistake.ID, mistake.Version, mistake.Data))
-	w.equal(w.tasks(ani, tasklist.ProposalSilent), "1")
+	w.equal(w.tasks(ani, programme.ProposalSilent), "1")
 }
 
 func TestConsentHoldsForEachPersonAtEachStep(t *testing.T) {
@@ -60,14 +60,14 @@ func TestConsentHoldsForEachPersonAtEachStep(t *testing.T) {
 	p := must(w.propose(ani, "ktp", ids...))[0]
 	w.withdrawConsent(ids[0])
 	w.put(table.Limits, ids[1], string(ids[1]), struct{}{})
-	w.equal([]any{w.printed(w.sign(p)), w.tasks(ani, tasklist.ProposalLeftOut)}, "[[Citra Dewi] 2]")
+	w.equal([]any{w.printed(w.sign(p)), w.tasks(ani, programme.ProposalLeftOut)}, "[[Citra Dewi] 2]")
 	w.withdrawConsent(ids[2])
 	w.equal([]any{w.printed(p), w.holders(ids[0]), w.holders(ids[2])}, "[[Dewi] 0 1]")
-	w.equal(w.tasks(head, tasklist.ToStop), "1") // the office has Citra on paper
+	w.equal(w.tasks(head, todo.ToStop), "1") // the office has Citra on paper
 	w.is(second(w.AnnexTable(ctx, ani, p.ID)), domain.Forbidden)
 	w.is(w.answer(ani, p, programme.Withdrawn, ids[:2]...), nil)
 	w.is(w.answer(head, p, programme.Granted, ids[3]), nil)
-	w.equal([]any{w.tasks(ani, tasklist.ProposalLeftOut), w.file(ids[3]).Care.Civil[1].Data.State}, "[0 terbit]")
+	w.equal([]any{w.tasks(ani, programme.ProposalLeftOut), w.file(ids[3]).Care.Civil[1].Data.State}, "[0 terbit]")
 
 	urgent := programme.NewProposal{Programme: "nik", Partner: dinsos, Basis: domain.ByVitalInterest, BasisWhy: "operasi"}
 	for id, want := range map[domain.CaseID]error{unasked: nil, ids[0]: domain.Invalid, w.open(ani, "F", "16"): domain.Invalid} {
@@ -86,7 +86,7 @@ func TestASecretCaseStandsOnNoList(t *testing.T) {
 	shared, secret := w.sign(both[0]), both[1]
 	w.equal([]any{len(shared.People), w.printed(shared), must(w.List(ctx, head, programme.Query{})).Counts}, "[1 [Siti] map[sent:1]]")
 	w.is(second(w.Get(ctx, head, secret.ID)), domain.NotFound)
-	w.equal(w.tasks(head, tasklist.ProposalToSign), "1") // that something waits for a grant
+	w.equal(w.tasks(head, programme.ProposalToSign), "1") // that something waits for a grant
 
 	granted := head
 	granted.Grants = domain.ConfidentialityGroups

@@ -9,7 +9,6 @@ import (
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/referrals/partner"
 )
@@ -128,15 +127,15 @@ func (s *Service) nominateAll(tx *domain.GuardedTx, by domain.Actor, in NewPropo
 
 // draftsRow is the row of Settings that names the drafts which people can join, so that Propose
 // need not read every proposal that was ever made.
-func (in NewProposal) draftsRow() string { return "proposal drafts for " + string(in.Partner) }
+var draftsRow = stored.Setting[[]string]{ID: "proposal drafts for "}
 
 // sharedDrafts returns the drafts for an office that are not secret.
 func sharedDrafts(tx domain.Tx, in NewProposal) (drafts []*Batch, err error) {
 	var ids []string
-	_, err = tx.Get(table.Settings, domain.NodeOwner, in.draftsRow(), &ids)
+	_, err = draftsRow.Of(in.Partner).Get(tx, &ids)
 	for _, id := range ids {
 		b := new(Batch)
-		if _, err := tx.Get(table.Proposals, domain.NodeOwner, id, b); err != nil {
+		if _, err := ProposalsTable.Get(tx, domain.NodeOwner, id, b); err != nil {
 			return nil, err
 		}
 		if b.State == Draft {
@@ -153,7 +152,7 @@ func putSharedDrafts(tx domain.Tx, in NewProposal, drafts []*Batch) error {
 			ids = append(ids, b.ID)
 		}
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, in.draftsRow(), ids)
+	return draftsRow.Of(in.Partner).Put(tx, ids)
 }
 
 func (s *Service) nominate(
@@ -179,7 +178,7 @@ func (s *Service) nominate(
 	if _, obstacle, err = s.release(tx, *b, n); err != nil || obstacle != "" {
 		return obstacle, err
 	}
-	earlier, err := stored.Rows[Nomination](tx, table.Nominees, c.ID)
+	earlier, err := NomineesTable.Rows(tx, c.ID)
 	if err != nil {
 		return "", err
 	}

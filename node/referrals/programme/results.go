@@ -10,8 +10,6 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // An Office is the program of a partner to which proposals go.
@@ -99,13 +97,14 @@ func (s *Service) Deliver(ctx context.Context, from Office, number string, list 
 
 // sentTo returns the proposal that went to an office with a letter.
 func sentTo(tx domain.Tx, office domain.BalaiCode, number string) (Batch, error) {
-	all, err := stored.Rows[Batch](tx, table.Proposals, domain.NodeOwner)
+	all, err := ProposalsTable.Rows(tx, domain.NodeOwner)
 	for _, b := range all {
 		if b.Partner != office || b.State != Sent {
 			continue
 		}
 		var card letter.Filing
-		if _, err := tx.Get(table.LetterCards, domain.NodeOwner, b.ID, &card); err != nil || strings.EqualFold(card.Number, strings.TrimSpace(number)) {
+		_, err := filingsTable.Get(tx, domain.NodeOwner, b.ID, &card)
+		if err != nil || strings.EqualFold(card.Number, strings.TrimSpace(number)) {
 			return b, err
 		}
 	}

@@ -42,8 +42,13 @@ type Batch struct {
 	Version   uint64           `json:"version"`
 }
 
+var ProposalsTable = stored.Table[Batch]{Name: table.Proposals}
+
 // A Nomination is one person in one proposal.
 type Nomination caseload.Nomination
+
+// NomineesTable is caseload.NomineesTable with the methods of this package.
+var NomineesTable = stored.Table[Nomination]{Name: table.Nominees}
 
 var answerStates = map[string]string{
 	caseload.OutcomeGranted:  Granted,
@@ -65,7 +70,7 @@ func (n Nomination) Standing(tx domain.Tx) (state string, answer caseload.Outcom
 
 // Pending reports whether a proposal of a case for a programme waits for the head or the office.
 func Pending(tx domain.Tx, id domain.CaseID, programme string) (bool, error) {
-	all, err := stored.Rows[Nomination](tx, table.Nominees, id)
+	all, err := NomineesTable.Rows(tx, id)
 	for _, n := range all {
 		if state, _, err := n.Standing(tx); err != nil || n.Programme == programme && (state == Draft || state == Sent) {
 			return err == nil, err
@@ -75,19 +80,19 @@ func Pending(tx domain.Tx, id domain.CaseID, programme string) (bool, error) {
 }
 
 func (n Nomination) save(tx domain.Tx) error {
-	return tx.Put(table.Nominees, string(n.Case), n.Proposal, n)
+	return NomineesTable.Put(tx, n.Case, n.Proposal, n)
 }
 
 func (b *Batch) save(tx domain.Tx) error {
 	if b.Version++; len(b.Cases) == 0 {
 		return tx.Delete(table.Proposals, domain.NodeOwner, b.ID)
 	}
-	return tx.Put(table.Proposals, domain.NodeOwner, b.ID, b)
+	return ProposalsTable.Put(tx, domain.NodeOwner, b.ID, *b)
 }
 
 // nomination returns the row of a case that is open in tx. It is zero if the case was erased.
 func (b Batch) nomination(tx domain.Tx, id domain.CaseID) (Nomination, error) {
-	return stored.Row[Nomination](tx, table.Nominees, id, b.ID)
+	return NomineesTable.Row(tx, id, b.ID)
 }
 
 // A member is a nomination with its case.
@@ -114,7 +119,7 @@ func (b Batch) members(r *domain.GuardedTx, act domain.Action) (all []member, er
 
 // load returns a proposal with those whose case the reader may read. A secret one is absent for all others.
 func load(r *domain.GuardedTx, id string) (b Batch, members []member, err error) {
-	found, err := r.Get(table.Proposals, domain.NodeOwner, id, &b)
+	found, err := ProposalsTable.Get(r, domain.NodeOwner, id, &b)
 	if err == nil {
 		members, err = b.members(r, domain.ReadCase)
 	}

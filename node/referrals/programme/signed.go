@@ -10,8 +10,6 @@ import (
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // listedClaims returns what the list of names for a programme says of a person.
@@ -96,7 +94,7 @@ func (n Nomination) letterWritten(tx domain.Tx) (at time.Time, err error) {
 	r, isReader := tx.(*domain.GuardedTx)
 	if !isReader || r.Admit(domain.Find, n.Proposal, nil, nil) == nil { // the letter names nobody, and has a key of its own
 		var cover letter.Letter
-		cover, err = stored.Row[letter.Letter](tx, table.Letters, n.Proposal, n.Proposal)
+		cover, err = letter.LettersTable.Row(tx, n.Proposal, n.Proposal)
 		at = cover.Created
 	}
 	return at, err

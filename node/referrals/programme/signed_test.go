@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/feature"
@@ -36,7 +35,7 @@ func TestASignedListStaysAsItWasSigned(t *testing.T) {
 		p := w.sign(must(w.propose(ani, "PBI-JK", id))[0])
 		if ofEarlierRelease {
 			w.is(w.store.Update(ctx, func(tx domain.Tx) error {
-				n := must(stored.Row[programme.Nomination](tx, table.Nominees, id, p.ID))
+				n := must(programme.NomineesTable.Row(tx, id, p.ID))
 				n.Signed = nil
 				return tx.Put(table.Nominees, string(id), p.ID, n)
 			}), nil)

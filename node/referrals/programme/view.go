@@ -11,7 +11,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // A Proposal is a proposal as one reader may see it. Its state follows from its People alone.
@@ -84,7 +83,7 @@ func (s *Service) view(tx *domain.GuardedTx, by domain.Actor, b Batch) (Proposal
 		p.State = Overdue
 	}
 	var filed letter.Filing
-	if found, err := tx.Get(table.LetterCards, domain.NodeOwner, b.ID, &filed); err != nil || !found {
+	if found, err := filingsTable.Get(tx, domain.NodeOwner, b.ID, &filed); err != nil || !found {
 		return p, err
 	}
 	p.Letter = &letter.Card{Filing: filed, To: letter.NotTold}
@@ -152,7 +151,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (ProposalL
 	var f domain.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
 	err := s.cfg.Read(ctx, by, domain.Find, ofProposal, func(tx *domain.GuardedTx) error {
-		all, err := stored.Rows[Batch](tx, table.Proposals, domain.NodeOwner)
+		all, err := ProposalsTable.Rows(tx, domain.NodeOwner)
 		for _, b := range all {
 			if q.Programme != "" && b.Programme != q.Programme {
 				continue

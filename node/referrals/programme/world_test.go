@@ -20,6 +20,7 @@ import (
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/programme"
+	"serasi/node/tests/tasktest"
 )
 
 var (
@@ -86,8 +87,8 @@ func newWorld(t *testing.T) *world {
 			Numberings: []letter.Numbering{{Register: "surat", Kinds: letter.Kinds(), Pattern: "{urut}/{tahun}"}},
 		},
 	}))
-	w.taskIndex = tasklist.Over(w.cases)
-	w.store.Wrote = w.taskIndex.Wrote
+	w.taskIndex = tasktest.IndexOver(w.cases)
+	w.store.KeepHistory()
 	conf := programme.Config{
 		Base: feature.Base{
 			Guard: guard,
@@ -176,7 +177,7 @@ func (w *world) file(id domain.CaseID) (b caseload.Bundle) {
 // linesOf returns the outcomes of the audit lines about something.
 func (w *world) linesOf(what string) (outcomes []string) {
 	w.is(w.store.View(func(tx domain.Tx) error {
-		lines, err := stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)
+		lines, err := stored.As[domain.AuditEntry](table.Audit).Rows(tx, domain.NodeOwner)
 		for _, l := range lines {
 			if l.Case != "" {
 				l.Outcome += " in a case"

@@ -8,7 +8,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
 	"serasi/node/platform/recoverykey"
@@ -16,8 +16,8 @@ import (
 	"serasi/node/server/datadir"
 )
 
-// newKeyID is the row of Settings that is true until the folder has a backup for the key in force.
-const newKeyID = "backup key is new"
+// newKeyRow is the row of Settings that is true until the folder has a backup for the key in force.
+var newKeyRow = stored.Setting[bool]{ID: "backup key is new"}
 
 // SetBackupKey makes a recipient the recovery key, which starts backups and backup peers. If that takes a
 // second person it reports that it waits; their confirmation then does the same. The error is Invalid or Forbidden.
@@ -79,7 +79,7 @@ func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTyp
 		return err
 	}
 	var inForce string
-	if err := f.Setting(recipientID, &inForce); err != nil {
+	if err := f.Setting(recipientRow, &inForce); err != nil {
 		return err
 	}
 	if inForce != "" { // replacing a key takes a second person
@@ -95,7 +95,7 @@ func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTyp
 		}
 		if isTypedBack {
 			typed := typedBack{Fingerprint: fingerprint, At: f.Clock().UTC()}
-			if err := tx.Put(table.Settings, domain.NodeOwner, typedBackID, typed); err != nil {
+			if err := typedBackRow.Put(tx, typed); err != nil {
 				return err
 			}
 		}
@@ -105,13 +105,13 @@ func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTyp
 
 func putKey(tx domain.Tx, recipient string) error {
 	// The backup itself has to know: a restored node goes on making them.
-	if err := tx.Put(table.Settings, domain.NodeOwner, recipientID, recipient); err != nil {
+	if err := recipientRow.Put(tx, recipient); err != nil {
 		return err
 	}
-	if err := tx.Put(table.Settings, domain.NodeOwner, newKeyID, true); err != nil {
+	if err := newKeyRow.Put(tx, true); err != nil {
 		return err
 	}
-	return tx.Delete(table.Settings, domain.NodeOwner, provenID)
+	return provenRow.Delete(tx)
 }
 
 func (s *Service) wake() { loop.Wake(s.bell) }
@@ -119,14 +119,14 @@ func (s *Service) wake() { loop.Wake(s.bell) }
 // noteBackup stores when a backup was made and read back, unless the key was replaced meanwhile.
 func (s *Service) noteBackup(tx domain.Tx, recipient string, readBack bool) error {
 	var inForce string
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, recipientID, &inForce); err != nil || inForce != recipient {
+	if _, err := recipientRow.Get(tx, &inForce); err != nil || inForce != recipient {
 		return err
 	}
 	now := s.folder.Clock().UTC()
-	if err := tx.Put(table.Settings, domain.NodeOwner, backedUpID, now); err != nil {
+	if err := backedUpRow.Put(tx, now); err != nil {
 		return err
 	}
-	if err := tx.Delete(table.Settings, domain.NodeOwner, newKeyID); err != nil {
+	if err := newKeyRow.Delete(tx); err != nil {
 		return err
 	}
 	if !readBack {
@@ -135,5 +135,5 @@ func (s *Service) noteBackup(tx domain.Tx, recipient string, readBack bool) erro
 	if err := restorestate.NoteTestedBackup(tx, now); err != nil {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, provenID, now)
+	return provenRow.Put(tx, now)
 }

@@ -8,11 +8,12 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/recoverykey"
 )
 
-// typedBackID is the row of Settings that says which recovery key was last typed back from paper.
-const typedBackID = "recovery key typed back"
+// typedBackRow is the row of Settings that says which recovery key was last typed back from paper.
+var typedBackRow = stored.Setting[typedBack]{ID: "recovery key typed back"}
 
 type typedBack struct {
 	Fingerprint string    `json:"fingerprint"`
@@ -47,7 +48,7 @@ func (s *Service) KeyTypedBack(context.Context) (time.Time, error) {
 		return time.Time{}, err
 	}
 	var last typedBack
-	if err := s.folder.Setting(typedBackID, &last); err != nil || last.Fingerprint != KeyFingerprint(recipient) {
+	if err := s.folder.Setting(typedBackRow, &last); err != nil || last.Fingerprint != KeyFingerprint(recipient) {
 		return time.Time{}, err
 	}
 	return last.At, nil
@@ -100,7 +101,7 @@ func (s *Service) ProveRecoveryKey(
 	if err := s.folder.Record(ctx, by.Did("check backup key", "")); err != nil {
 		return key, err
 	}
-	if err := s.folder.SaveSetting(ctx, typedBackID, typed); err != nil {
+	if err := s.folder.SaveSetting(ctx, typedBackRow, typed); err != nil {
 		return key, err
 	}
 	return s.RecoveryKey(ctx, by)

@@ -20,7 +20,7 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 	"serasi/node/platform/docarchive"
 	"serasi/node/platform/loop"
@@ -36,11 +36,13 @@ const (
 	backupEvery = 24 * time.Hour
 	proveEvery  = 7 * 24 * time.Hour
 	backupRetry = 30 * time.Minute
+)
 
-	recipientID = "backup recipient" // row of Settings: the public half of the recovery key
-	backedUpID  = "backed up"        // row of Settings: the time of the newest backup
-	provenID    = "backup proven"    // row of Settings: the time of the last tested restore
-	damagedID   = "backup lacks"     // row of Settings: how many damaged documents the last backup left out
+var (
+	recipientRow = stored.Setting[string]{ID: "backup recipient"} // row of Settings: the public half of the recovery key
+	backedUpRow  = stored.Setting[time.Time]{ID: "backed up"}     // row of Settings: the time of the newest backup
+	provenRow    = stored.Setting[time.Time]{ID: "backup proven"} // row of Settings: the time of the last tested restore
+	damagedRow   = stored.Setting[int]{ID: "backup lacks"}        // row of Settings: how many damaged documents the last backup left out
 )
 
 // Service backs the node up every day, once it knows the recovery key, into the
@@ -177,7 +179,7 @@ func (s *Service) Facts(now time.Time) *health.Backup {
 	if s.second != nil {
 		b.Copy = s.second.facts(now)
 	}
-	_ = s.folder.Setting(damagedID, &b.Damaged) // an unreadable store has a check of its own
+	_ = s.folder.Setting(damagedRow, &b.Damaged) // an unreadable store has a check of its own
 	made, proven := lastBackups(s.folder)
 	if !made.IsZero() {
 		b.Age = domain.Since(now, made)
@@ -276,14 +278,14 @@ func (r *archiveReader) open(dir string) (_ *docarchive.Archive, err error) {
 
 // Recipient returns the public half of the recovery key, or "" if none is set.
 func (s *Service) Recipient() (to string, err error) {
-	err = s.folder.Setting(recipientID, &to)
+	err = s.folder.Setting(recipientRow, &to)
 	return to, err
 }
 
 // lastBackups returns when the node last made a backup and last tested one; zero if
 // never. An unreadable store has a health check of its own.
 func lastBackups(f *datadir.Folder) (made, proven time.Time) {
-	_, _ = f.Setting(backedUpID, &made), f.Setting(provenID, &proven)
+	_, _ = f.Setting(backedUpRow, &made), f.Setting(provenRow, &proven)
 	return made, proven
 }
 
@@ -296,7 +298,7 @@ func (s *Service) backUpIfDue(ctx context.Context) error {
 		return !isOutdated && domain.Elapsed(now, file.Made) < backupEvery && schedule.DaysBetween(file.Made, now) == 0
 	}
 	var newKey bool
-	err = cmp.Or(err, s.folder.Setting(newKeyID, &newKey))
+	err = cmp.Or(err, s.folder.Setting(newKeyRow, &newKey))
 	if err != nil || !newKey && slices.ContainsFunc(kept, fresh) {
 		return err
 	}
@@ -355,7 +357,7 @@ func (s *Service) backUp(ctx context.Context, recipient string, line domain.Audi
 		return err
 	}
 	return s.folder.DB.Update(ctx, func(tx domain.Tx) error {
-		if err := tx.Put(table.Settings, domain.NodeOwner, damagedID, damaged); err != nil {
+		if err := damagedRow.Put(tx, damaged); err != nil {
 			return err
 		}
 		if err := s.noteBackup(tx, recipient, test); err != nil {
@@ -396,10 +398,10 @@ func (s *Service) download(ctx context.Context, w io.Writer, recipients string) 
 		return err
 	}
 	err = s.folder.DB.Update(ctx, func(tx domain.Tx) error {
-		if err := tx.Put(table.Settings, domain.NodeOwner, damagedID, info.Damaged); err != nil {
+		if err := damagedRow.Put(tx, info.Damaged); err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, backedUpID, s.folder.Clock().UTC())
+		return backedUpRow.Put(tx, s.folder.Clock().UTC())
 	})
 	if err != nil {
 		s.folder.Log.Warn("a backup was downloaded, but the node could not note that", "damaged", info.Damaged, "err", err)

@@ -18,6 +18,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/search"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/caselist"
 	"serasi/node/office/report"
@@ -58,7 +59,7 @@ func (b Bench) Cases(ctx context.Context, writers []int) error {
 func (b Bench) opening(ctx context.Context, cases *caseload.Cases, f *datadir.Folder, people []person, writers int) (int, error) {
 	by := newWorker()
 	err := f.DB.Update(ctx, func(tx domain.Tx) error {
-		return tx.Put(table.Users, domain.NodeOwner, string(by.User), domain.User{ID: by.User, Roles: by.Roles})
+		return stored.As[domain.User](table.Users).Put(tx, domain.NodeOwner, by.User, domain.User{ID: by.User, Roles: by.Roles})
 	})
 	if err != nil {
 		return 0, err
@@ -150,7 +151,7 @@ func openCases(dir string, names *search.Index) (*caseload.Cases, *datadir.Folde
 	if err != nil {
 		return nil, nil, errors.Join(err, f.Close())
 	}
-	f.DB.Watch(tasklist.Over(cases).Wrote)
+	tasklist.Over(cases)
 	return cases, f, nil
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/server/datadir"
 )
 
@@ -26,7 +25,7 @@ func putOldNotes(tx domain.Tx, f *datadir.Folder, id string, days int) error {
 			ID: domain.NoteID(datadir.NewID()), Case: domain.CaseID(id), At: at, Written: at, Balai: f.ID.Balai(),
 			Kind: "progress", Text: paragraph, Version: 1,
 		}
-		if err := tx.Put(table.Notes, id, string(note.ID), note); err != nil {
+		if err := domain.NotesTable.Put(tx, id, note.ID, note); err != nil {
 			return err
 		}
 	}

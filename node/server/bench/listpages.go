@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/caselist"
 )
@@ -53,17 +54,17 @@ func (b Bench) pageLists(ctx context.Context, store domain.Store, lists *caselis
 
 // trailBytes adds up the keys and the values of the audit trail, before their encryption.
 func trailBytes(store domain.Store) (size int, _ error) {
-	add := func(owner, id string, decode func(any) error) (bool, error) {
+	add := func(owner, id string, decode func(*json.RawMessage) error) (bool, error) {
 		var row json.RawMessage
 		err := decode(&row)
 		size += len(owner) + len(id) + len(row)
 		return true, err
 	}
 	err := store.View(func(tx domain.Tx) error {
-		if err := tx.All(table.Audit, add); err != nil {
+		if err := stored.JSON(table.Audit).ScanAll(tx, add); err != nil {
 			return err
 		}
-		return tx.All(table.AuditByCase, add)
+		return stored.JSON(table.AuditByCase).ScanAll(tx, add)
 	})
 	return size, err
 }

@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/table"
 )
 
 // ChangeBehind changes what the node remembers of later work at its backup peers. If that gives the work up, its
@@ -31,6 +30,6 @@ func (f *Folder) ChangeBehind(ctx context.Context, change func(*restorestate.Beh
 				return err
 			}
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, restorestate.BehindRow, b)
+		return restorestate.BehindRow.Put(tx, b)
 	})
 }

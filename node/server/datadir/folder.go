@@ -17,8 +17,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/timezone"
 	"serasi/node/platform/feature"
@@ -28,6 +28,7 @@ import (
 	"serasi/node/platform/vault"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/handoff"
+	"serasi/node/server/rowupgrade"
 )
 
 // A Folder is an open data folder.
@@ -158,11 +159,11 @@ func (f *Folder) open(fatal func(error), first func() error) (_ *Folder, err err
 }
 
 // upgradeRows brings the rows of an older folder or backup to today's store format. It takes the
-// freeSpace that is otherwise kept free: a nearly full disk is no reason to keep people from their files.
+// space that is otherwise kept free: a nearly full disk is no reason to keep people from their files.
 func (f *Folder) upgradeRows() error {
 	f.DB.SetMinFree(1)
 	defer f.DB.SetMinFree(f.Config.Tuning.MinFree)
-	return caseload.SplitSharedPersons(context.Background(), f.DB, f.ID.Balai())
+	return rowupgrade.Run(context.Background(), rowupgrade.AtOpen, rowupgrade.Node{Store: f.DB, Balai: f.ID.Balai()})
 }
 
 func (f *Folder) identify() (err error) {
@@ -177,7 +178,7 @@ func (f *Folder) identify() (err error) {
 // readZone falls back on the zone file if the corrections are damaged, so that the node can open and repair itself.
 func (f *Folder) readZone() (*time.Location, error) {
 	var corrections timezone.Corrections
-	if err := f.Setting(timezone.Row(f.ID.Balai()), &corrections); err != nil {
+	if err := f.Setting(timezone.Rows.Of(f.ID.Balai()), &corrections); err != nil {
 		f.Log.Warn("the corrections of the time zone cannot be read", "err", err)
 		name, _ := os.ReadFile(filepath.Join(f.Config.Dir, zoneFile))
 		if zone := timezone.Named(strings.TrimSpace(string(name))); zone != nil {
@@ -250,14 +251,14 @@ func onLowDisk(t table.Name) bool {
 }
 
 // Setting reads one of the node's own rows. It leaves value alone if there is none.
-func (f *Folder) Setting(id string, value any) error {
+func (f *Folder) Setting[T any](s stored.Setting[T], value *T) error {
 	return f.DB.View(func(tx domain.Tx) error {
-		_, err := tx.Get(table.Settings, domain.NodeOwner, id, value)
+		_, err := s.Get(tx, value)
 		return err
 	})
 }
 
 // SaveSetting writes one of the node's own rows.
-func (f *Folder) SaveSetting(ctx context.Context, id string, value any) error {
-	return f.DB.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Settings, domain.NodeOwner, id, value) })
+func (f *Folder) SaveSetting[T any](ctx context.Context, s stored.Setting[T], value T) error {
+	return f.DB.Update(ctx, func(tx domain.Tx) error { return s.Put(tx, value) })
 }

@@ -11,15 +11,15 @@ import (
 
 	"serasi/federation/link"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/revocation"
 	"serasi/replication/ledger"
 )
 
-// identityID is the row of Settings that holds who this node is. It is part of
+// identityRow is the row of Settings that holds who this node is. It is part of
 // backups: a balai that lost its server keeps its signing key. The raft id in it
 // is not used again after a restore.
-const identityID = "identity"
+var identityRow = stored.Setting[Identity]{ID: "identity"}
 
 // An Identity is who a node is, for ever (code, zone of the setup) and in this incarnation (raft
 // id, keys). It lies sealed in node.db. Only package member changes it.
@@ -143,7 +143,7 @@ var errNoIdentity = errors.New("this folder holds no node yet: run serasi init, 
 
 // Identity reads the identity as it is stored now.
 func (f *Folder) Identity() (id Identity, err error) {
-	if err = f.Setting(identityID, &id); err == nil && id.Code == "" {
+	if err = f.Setting(identityRow, &id); err == nil && id.Code == "" {
 		err = errNoIdentity
 	}
 	return id, err
@@ -151,7 +151,7 @@ func (f *Folder) Identity() (id Identity, err error) {
 
 // SaveIdentity replaces the stored identity.
 func (f *Folder) SaveIdentity(ctx context.Context, id Identity) error {
-	return f.SaveSetting(ctx, identityID, id)
+	return f.SaveSetting(ctx, identityRow, id)
 }
 
 // SaveIdentityWith is SaveIdentity with another change in the same transaction.
@@ -160,7 +160,7 @@ func (f *Folder) SaveIdentityWith(ctx context.Context, id Identity, change func(
 		if err := change(tx); err != nil {
 			return err
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, identityID, id)
+		return identityRow.Put(tx, id)
 	})
 }
 
@@ -168,10 +168,10 @@ func (f *Folder) SaveIdentityWith(ctx context.Context, id Identity, change func(
 func (f *Folder) ChangeIdentity(ctx context.Context, change func(*Identity)) error {
 	return f.DB.Update(ctx, func(tx domain.Tx) error {
 		var id Identity
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, identityID, &id); err != nil {
+		if _, err := identityRow.Get(tx, &id); err != nil {
 			return err
 		}
 		change(&id)
-		return tx.Put(table.Settings, domain.NodeOwner, identityID, id)
+		return identityRow.Put(tx, id)
 	})
 }

@@ -4,11 +4,12 @@ import (
 	"context"
 	"time"
 
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/schedule"
 )
 
 // JobsRow is the row of Settings that holds the scheduler's records.
-const JobsRow = NotKeptRow + "jobs"
+var JobsRow = stored.Setting[map[string]schedule.Record]{ID: NotKeptRow + "jobs"}
 
 // LocalTime is the node's clock in the balai's time zone.
 func (f *Folder) LocalTime() time.Time { return f.Clock().In(f.Zone) }

@@ -3,7 +3,6 @@ package datadir
 import (
 	"context"
 
-	"serasi/node/cases/caseload"
 	"serasi/node/referrals/directory"
 )
 
@@ -17,5 +16,5 @@ func (f *Folder) CreateProfile(ctx context.Context, id Identity, which *director
 			return err
 		}
 	}
-	return f.SaveSetting(ctx, caseload.ProfileRow, p)
+	return f.SaveSetting(ctx, directory.ProfileRow, p)
 }

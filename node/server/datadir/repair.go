@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/store"
 	"serasi/node/referrals/handoff"
@@ -152,7 +151,7 @@ func (r *Repair) AcceptLostCommits(ctx context.Context) (_ *Folder, until time.T
 		return nil, until, err
 	}
 	_ = r.folder.Setting(PulseRow, &until) // zero says that it is not known
-	err = r.folder.SaveSetting(ctx, store.RestoredID, store.Restored{Backup: until, At: r.folder.Clock().UTC()})
+	err = r.folder.SaveSetting(ctx, store.RestoredRow, store.Restored{Backup: until, At: r.folder.Clock().UTC()})
 	if err != nil {
 		return nil, until, err
 	}
@@ -168,7 +167,7 @@ func (r *Repair) CatchUp(ctx context.Context, until time.Time, review bool) erro
 		return err
 	}
 	return f.DB.Update(ctx, func(tx domain.Tx) (err error) {
-		if err := tx.Delete(table.Settings, domain.NodeOwner, store.RestoredID); err != nil {
+		if err := store.RestoredRow.Delete(tx); err != nil {
 			return err
 		}
 		if review {

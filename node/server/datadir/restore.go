@@ -62,7 +62,7 @@ func (f *Folder) finishCutRestore() error {
 	var restored store.Restored
 	var cut bool
 	err := f.DB.View(func(tx domain.Tx) error {
-		_, err := tx.Get(table.Settings, domain.NodeOwner, store.RestoredID, &restored)
+		_, err := store.RestoredRow.Get(tx, &restored)
 		account, also := tx.Last(table.Users, domain.NodeOwner)
 		cut = !restored.At.IsZero() && account != "" && access.NotSuspended(tx) == nil
 		return errors.Join(err, also)
@@ -81,7 +81,7 @@ func (f *Folder) suspend(ctx context.Context, cause string, known time.Time) err
 		if err != nil {
 			return err
 		}
-		return tx.Delete(table.Settings, domain.NodeOwner, diskID)
+		return diskRow.Delete(tx)
 	})
 }
 

@@ -3,14 +3,16 @@ package datadir
 import (
 	"context"
 	"maps"
+
+	"serasi/node/domain/data/stored"
 )
 
-// savedSettingsID is the row of Settings that holds Config.Settings, so that backups and backup peers have them.
-const savedSettingsID = "operator settings"
+// savedSettingsRow is the row of Settings that holds Config.Settings, so that backups and backup peers have them.
+var savedSettingsRow = stored.Setting[map[string]string]{ID: "operator settings"}
 
 // SavedSettings returns the settings with which the node last ran, or nil if it never saved any.
 func (f *Folder) SavedSettings() (values map[string]string, err error) {
-	err = f.Setting(savedSettingsID, &values)
+	err = f.Setting(savedSettingsRow, &values)
 	return values, err
 }
 
@@ -21,7 +23,7 @@ func (f *Folder) RememberSettings(values map[string]string) {
 	if values == nil || err == nil && maps.Equal(saved, values) {
 		return
 	}
-	if err := f.SaveSetting(context.Background(), savedSettingsID, values); err != nil {
+	if err := f.SaveSetting(context.Background(), savedSettingsRow, values); err != nil {
 		f.Log.Warn("the settings are not saved, so a restore would bring older ones back", "err", err)
 	}
 }

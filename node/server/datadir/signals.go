@@ -1,12 +1,15 @@
 package datadir
 
 import (
+	"time"
+
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/loop"
 )
 
 // PulseRow is written twice a minute, so after a power cut it says until when the node ran.
-const PulseRow = "pulse"
+var PulseRow = stored.Setting[time.Time]{ID: "pulse"}
 
 func newSignal(cfg Config) *loop.Signal {
 	return &loop.Signal{Fallback: 10 * max(cfg.Tuning.GossipInterval, 0)} // demos and tests move their clocks, which rings nothing
@@ -15,7 +18,7 @@ func newSignal(cfg Config) *loop.Signal {
 // ringAtWrites wakes the loops of the node at each write.
 func (f *Folder) ringAtWrites() {
 	f.DB.Watch(func(t table.Name, _, id string) {
-		if t != table.Settings || id != PulseRow {
+		if t != table.Settings || id != PulseRow.ID {
 			f.RingChange()
 		}
 	})

@@ -6,17 +6,19 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/handoff"
 )
 
 const (
-	diskID     = "disk"   // row of Settings: the disk on which this store was last open
-	startsID   = "starts" // row of Settings: the times of the last starts
 	mostStarts = 20
+)
 
-	newCopyID = "new copy" // row of Settings: the ledger has yet to learn that its files are a copy
+var (
+	diskRow    = stored.Setting[string]{ID: "disk"}        // row of Settings: the disk on which this store was last open
+	startsRow  = stored.Setting[[]time.Time]{ID: "starts"} // row of Settings: the times of the last starts
+	newCopyRow = stored.Setting[bool]{ID: "new copy"}      // row of Settings: the ledger has yet to learn that its files are a copy
 )
 
 // NoticeCopy finds out whether the data folder is a copy. A copy may be of an earlier
@@ -36,7 +38,7 @@ func (f *Folder) NoticeCopy() error {
 	f.disk = now
 	f.renewMarker()
 	was := ""
-	if err := f.Setting(diskID, &was); err != nil || was == now {
+	if err := f.Setting(diskRow, &was); err != nil || was == now {
 		return err
 	}
 	err = f.DB.Update(context.Background(), func(tx domain.Tx) error {
@@ -50,11 +52,11 @@ func (f *Folder) NoticeCopy() error {
 			if err := handoff.MarkCopied(tx); err != nil {
 				return err
 			}
-			if err := tx.Put(table.Settings, domain.NodeOwner, newCopyID, true); err != nil {
+			if err := newCopyRow.Put(tx, true); err != nil {
 				return err
 			}
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, diskID, now)
+		return diskRow.Put(tx, now)
 	})
 	if err != nil {
 		return fmt.Errorf("note which disk this is: %w", err)
@@ -64,7 +66,7 @@ func (f *Folder) NoticeCopy() error {
 
 // IsNewCopy reports whether NoticeCopy has found a copy since the last SettleCopy.
 func (f *Folder) IsNewCopy() (is bool) {
-	return f.Setting(newCopyID, &is) != nil || is
+	return f.Setting(newCopyRow, &is) != nil || is
 }
 
 // SettleCopy notes that the ledger knows of the copy, and remembers it by itself.
@@ -72,7 +74,7 @@ func (f *Folder) SettleCopy() error {
 	if !f.IsNewCopy() {
 		return nil
 	}
-	return f.DB.Update(context.Background(), func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, newCopyID) })
+	return f.DB.Update(context.Background(), func(tx domain.Tx) error { return newCopyRow.Delete(tx) })
 }
 
 // NoteStart remembers that the node started. A full disk is no reason not to start,
@@ -80,12 +82,12 @@ func (f *Folder) SettleCopy() error {
 func (f *Folder) NoteStart(at time.Time) error {
 	f.RememberSettings(f.Config.Settings)
 	var starts []time.Time
-	if err := f.Setting(startsID, &starts); err != nil {
+	if err := f.Setting(startsRow, &starts); err != nil {
 		return fmt.Errorf("read the starts of this node: %w", err)
 	}
 	starts = append(starts, at.UTC())
 	f.starts = starts[max(0, len(starts)-mostStarts):]
-	if err := f.SaveSetting(context.Background(), startsID, f.starts); err != nil {
+	if err := f.SaveSetting(context.Background(), startsRow, f.starts); err != nil {
 		f.Log.Warn("the start of this node is not noted", "err", err)
 	}
 	return nil
@@ -94,7 +96,7 @@ func (f *Folder) NoteStart(at time.Time) error {
 // ForgetStart takes the last start back. A node that stops on purpose calls it, so
 // that only crashes count as a sign of trouble.
 func (f *Folder) ForgetStart() {
-	if err := f.SaveSetting(context.Background(), startsID, f.starts[:max(0, len(f.starts)-1)]); err != nil {
+	if err := f.SaveSetting(context.Background(), startsRow, f.starts[:max(0, len(f.starts)-1)]); err != nil {
 		f.Log.Warn("a start is counted that is no sign of trouble", "err", err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/vault"
@@ -42,7 +43,7 @@ func TestARestoreThatWasCutShortIsFinishedAtTheStart(t *testing.T) {
 				return errors.Join(
 					tx.Put(table.Users, domain.NodeOwner, "u", struct{}{}),
 					tx.Put(table.Settings, domain.NodeOwner, "disk", "old"),
-					tx.Delete(table.Settings, domain.NodeOwner, access.SuspensionRow),
+					tx.Delete(table.Settings, domain.NodeOwner, access.SuspensionRow.ID),
 				)
 			})
 			if err != nil {
@@ -50,7 +51,8 @@ func TestARestoreThatWasCutShortIsFinishedAtTheStart(t *testing.T) {
 			}
 			before := lastNumber(t, f)
 			var s access.Suspension
-			if err := errors.Join(f.NoticeCopy(), f.Setting(access.SuspensionRow, &s)); err != nil || s.Cause != access.AfterBackup || s.Known.IsZero() {
+			row := stored.Setting[access.Suspension]{ID: access.SuspensionRow.ID}
+			if err := errors.Join(f.NoticeCopy(), f.Setting(row, &s)); err != nil || s.Cause != access.AfterBackup || s.Known.IsZero() {
 				t.Errorf("the suspension is %+v, %v", s, err)
 			}
 			skipped := lastNumber(t, f)

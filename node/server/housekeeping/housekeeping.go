@@ -11,7 +11,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"serasi/node/care/medicines"
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/privacy"
 	"serasi/node/cluster/health"
@@ -23,6 +22,7 @@ import (
 	"serasi/node/server/backup"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
+	"serasi/node/server/rowupgrade"
 )
 
 // A Housekeeper is the parts that it looks after.
@@ -33,6 +33,7 @@ type Housekeeper struct {
 	Cases      *caseload.Cases
 	TableHooks feature.TableHookList
 	Privacy    *privacy.Service
+	Upgrades   rowupgrade.Node
 
 	Accounts *access.Accounts
 	Handoffs Handoffs
@@ -62,7 +63,7 @@ func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struc
 		}
 		h.Indexes.keepCheckpoint(ctx)
 	})
-	all.Go(func() { h.mend(ctx, started) })
+	all.Go(func() { h.upgradeAndCheck(ctx, started) })
 	all.Go(func() { <-started; h.watchDocuments(ctx) })
 	all.Go(func() { h.Folder.Jobs.Run(ctx, schedule.Job{Name: "former-folders", Run: h.Folder.TidyFormerFolders}) })
 	<-started // a request stays while its case goes on, and the index tells
@@ -96,16 +97,11 @@ func (h *Housekeeper) loadIndexes(ctx context.Context, load LoadFunc) {
 	}
 }
 
-// mend finishes what an earlier start or release left. Once a week, and after a crash, it reads the
+// upgradeAndCheck finishes what an earlier start or release left. Once a week, and after a crash, it reads the
 // whole database; at a start, once the indexes are loaded.
-func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
-	h.report(ctx, "doses of older orders may stay open for twelve hours only", medicines.Over(h.Cases).NoteUpgrade(ctx))
+func (h *Housekeeper) upgradeAndCheck(ctx context.Context, started <-chan struct{}) {
 	h.report(ctx, "an erasure could not be finished", h.Privacy.FinishErasures(ctx))
-	h.report(ctx, "a data subject request may wrongly count as carried out", h.Privacy.ReopenUnfulfilled(ctx))
-	h.report(ctx, "not every member of a team finds their cases", h.Accounts.IndexOldTeams(ctx))
-	h.report(ctx, "an alert may stand in the history of its case only", h.Cases.TakeAlertsFromWords(ctx))
-	h.report(ctx, "rows of an earlier release may still hold words of cases", h.TableHooks.Mend(ctx))
-	h.report(ctx, "the number of an old register may stand in a note only", caseload.TakeFormerNumbersFromNotes(ctx, h.Cases))
+	h.report(ctx, "rows of an earlier release are not upgraded", rowupgrade.Run(ctx, rowupgrade.InBackground, h.Upgrades))
 	if <-started; ctx.Err() != nil {
 		return
 	}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/cases/search"
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/caselist"
 	"serasi/node/office/report"
@@ -96,7 +97,7 @@ func (x Indexes) newReportLoader() (l *report.Loader, at rowcache.Moment, err er
 // forgetRemoved takes out the names of cases that were erased after the pass had read them.
 func (x Indexes) forgetRemoved(tx domain.Tx, since rowcache.Moment) {
 	since.Written(tx, table.Cases, func(owner, _ string) {
-		if exists, err := memindex.HasRows(tx, table.Cases, owner); err == nil && !exists {
+		if exists, err := stored.HasRows(tx, table.Cases, owner); err == nil && !exists {
 			x.Names.Remove(domain.CaseID(owner))
 		}
 	})

@@ -82,7 +82,6 @@ func (h *history) open(dir string) *run {
 	r.Cases, err = caseload.New(conf)
 	h.must(err)
 	r.Tasks = tasklist.Over(r.Cases)
-	f.DB.Watch(r.Tasks.Wrote)
 	noSheets := func(io.Writer, string, []report.Worksheet) error { return errors.ErrUnsupported }
 	r.Lists = caselist.New(caselist.Config{Base: conf.Base, Cases: r.Cases, Tasks: r.Tasks})
 	r.Reports, err = report.New(report.Config{Base: conf.Base, Spread: noSheets, Calendar: caseload.CalendarOf})
@@ -235,13 +234,26 @@ func (r *run) counts() (all string) {
 	return all
 }
 
-// compareUpdatedList checks the list's index, after the work of a run, against a new one.
-func (r *run) compareUpdatedList() {
+// compareUpdated checks the indexes of the list and of tasks, after the work of a run, against new ones.
+func (r *run) compareUpdated() {
 	rebuilt := r.open(r.crashImage())
 	defer rebuilt.discard()
 	if got, want := r.counts(), rebuilt.counts(); got != want {
 		r.Fatalf("the case list:\nupdated %s\nrebuilt %s", got, want)
 	}
+	for _, by := range []domain.Actor{worker, colleague, head} {
+		if got, want := r.tasksOf(by), rebuilt.tasksOf(by); got != want {
+			r.Fatalf("the tasks of %s:\nupdated %s\nrebuilt %s", by.User, got, want)
+		}
+	}
+}
+
+func (r *run) tasksOf(by domain.Actor) string {
+	tasks, err1 := r.Tasks.TaskItems(r.Context(), by, tasklist.TaskQuery{})
+	cases, err2 := r.Tasks.Worklist(r.Context(), by, tasklist.WorklistQuery{})
+	text, err3 := json.Marshal([]any{tasks, cases})
+	r.must(errors.Join(err1, err2, err3))
+	return string(text)
 }
 
 // answers is what people get from the indexes.
@@ -298,8 +310,8 @@ func TestAStartAfterACrashEqualsAFullRebuild(t *testing.T) {
 					done[step] = true
 				}
 			}
-			r.compareUpdatedList()
 			image := r.crashImage()
+			r.compareUpdated() // after the image, because reading tasks writes audit lines into their cases
 			r.discard()
 			h.spoilCheckpoint(image)
 			h.hours.Add(h.random.Int64N(30 * 24))

@@ -18,19 +18,21 @@ import (
 
 	"golang.org/x/crypto/acme"
 
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/certs"
 	"serasi/node/platform/loop"
 	"serasi/node/server/datadir"
 )
 
 const (
-	acmeRow     = "acme"
 	acmeTimeout = 3 * time.Minute
 	// Let's Encrypt takes five failed proofs an hour. Each rest is twice as long as the last.
 	firstACMERest   = 10 * time.Minute
 	longestACMERest = 4 * time.Hour
 	caaEvery        = 5 * time.Minute
 )
+
+var acmeRow = stored.Setting[acmeState]{ID: "acme"}
 
 // acmeState is one sealed row. The account comes back with a restore, so a CAA record that names it goes on.
 type acmeState struct {

@@ -17,13 +17,13 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/certs"
 	"serasi/node/platform/durable"
 	"serasi/node/server/datadir"
 )
 
 const (
-	authorityRow = "authority"
 	// Programs trust peopleFile. It holds the authority, unless oldKeyFile is there: then the two are the
 	// self-signed certificate of an earlier release.
 	peopleFile = "people.crt"
@@ -31,6 +31,8 @@ const (
 
 	certificateMost = 825 * 24 * time.Hour // Apple's telephones and computers refuse a longer one
 )
+
+var authorityRow = stored.Setting[authorities]{ID: "authority"}
 
 // authorities is one sealed row. So its keys lie under the root key, and come back with a restore.
 type authorities struct {

@@ -23,6 +23,7 @@ func (rt *FederationRuntime) startGossip() error {
 		Position:    rt.position,
 		Sign:        rt.id.SignBytes,
 		Verify:      rt.verify,
+		HasKey:      func(node string) bool { return rt.signingKey(node) != nil },
 		Founded:     rt.founded,
 		Now:         rt.clock,
 		Clock:       rt.askClock,
@@ -121,7 +122,7 @@ func (rt *FederationRuntime) position() federation.Position {
 	st := rt.ledger.Status()
 	p := federation.Position{Event: st.Event, Hash8: [8]byte(st.Head[:8]), Applied: st.Applied}
 	isReturning := rt.id.Renew && st.Abstains == replication.NewInstance
-	if handoffs, err := rt.deps.Handoffs.Status(); err != nil || handoffs.Restoring || isReturning {
+	if rt.deps.Handoffs.IsRestoring() || isReturning {
 		p.Flags |= federation.Restored
 	}
 	// At its start no carried node has a line yet, and what it says then stands for minutes.

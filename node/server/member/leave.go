@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/server/datadir"
 	"serasi/replication/ledger"
@@ -173,7 +174,7 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 
 // departureRow is the row of Settings that holds a departure. The ledger here may lack the event, because the members
 // stop speaking to a node as soon as it has left.
-const departureRow = datadir.NotKeptRow + "left"
+var departureRow = stored.Setting[departure]{ID: datadir.NotKeptRow + "left"}
 
 type departure struct {
 	Incarnation string    `json:"incarnation"` // a later one was admitted anew

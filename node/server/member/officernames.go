@@ -8,14 +8,16 @@ import (
 	"serasi/federation"
 	"serasi/node/cluster/officer"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 )
 
 // The names of the federation officers are not in the ledger. Each is signed by its own key, so a node
 // states those that were handed in to it, and every node reads the statements of all.
 const (
 	officerNamesTopic = "officers"
-	officerNamesRow   = "officer names" // of Settings: signed names, as a list of lines
 )
+
+var officerNamesRow = stored.Setting[[]string]{ID: "officer names"} // of Settings: signed names, as a list of lines
 
 // officerNames returns all names that this node knows.
 func (rt *FederationRuntime) officerNames() (officer.Names, error) {

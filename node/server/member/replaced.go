@@ -7,7 +7,6 @@ import (
 
 	"serasi/federation/link"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/server/datadir"
 )
@@ -48,7 +47,7 @@ func (m *Member) recallReplacement() error {
 		return err
 	}
 	return m.folder.DB.Update(context.Background(), func(tx domain.Tx) error {
-		return tx.Delete(table.Settings, domain.NodeOwner, access.ReplacementRow)
+		return access.ReplacementRow.Delete(tx)
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/loop"
 	"serasi/node/server/datadir"
 	"serasi/replication/ledger"
@@ -16,7 +17,7 @@ import (
 
 // sightingsRow is the row of Settings that holds when each such node was last seen. Gossip forgets a member that is suspended
 // or revoked, and the officers may do either before they reassign its cases.
-const sightingsRow = datadir.NotKeptRow + "members last seen"
+var sightingsRow = stored.Setting[map[ledger.NodeID]time.Time]{ID: datadir.NotKeptRow + "members last seen"}
 
 const (
 	lookAtMembersEvery = 10 * time.Minute

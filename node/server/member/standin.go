@@ -9,6 +9,7 @@ import (
 	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/server/datadir"
 	"serasi/replication/ledger"
 )
@@ -18,7 +19,7 @@ import (
 // proposes it once the new machine relays between them.
 
 // deferredRow, followed by the code of the invited balai, is the row of Settings that holds []deferredInvitation.
-const deferredRow = datadir.NotKeptRow + "deferred invitations "
+var deferredRow = stored.Setting[[]deferredInvitation]{ID: datadir.NotKeptRow + "deferred invitations "}
 
 // A deferredInvitation holds no secret, only what the ledger will.
 type deferredInvitation struct {
@@ -66,16 +67,16 @@ func (rt *FederationRuntime) deferInvitation(ctx context.Context, inv rpc.Invita
 	rt.deferring.Lock()
 	defer rt.deferring.Unlock()
 	var all []deferredInvitation
-	if err := rt.folder.Setting(deferredRow+inv.Code, &all); err != nil {
+	if err := rt.folder.Setting(deferredRow.Of(inv.Code), &all); err != nil {
 		return err
 	}
 	all = slices.DeleteFunc(all, func(d deferredInvitation) bool { return d.Expires.Before(rt.clock()) })
-	return rt.folder.SaveSetting(ctx, deferredRow+inv.Code, append(all, deferredInvitation{inv.Key(), inv.Expires}))
+	return rt.folder.SaveSetting(ctx, deferredRow.Of(inv.Code), append(all, deferredInvitation{inv.Key(), inv.Expires}))
 }
 
 func findDeferred(f *datadir.Folder, r rpc.JoinRequest) (saved deferredInvitation, found bool, err error) {
 	var all []deferredInvitation
-	if err := f.Setting(deferredRow+r.Code, &all); err != nil {
+	if err := f.Setting(deferredRow.Of(r.Code), &all); err != nil {
 		return saved, false, err
 	}
 	saved, found = domain.First(all, func(d deferredInvitation) bool { return d.Key == r.Invitation })

@@ -6,6 +6,7 @@ import (
 
 	"serasi/federation"
 	"serasi/node/cluster/broadcast"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/loop"
 	"serasi/node/server/datadir"
 )
@@ -17,10 +18,11 @@ const healthTopic = "health"
 // is all that a new kind of statement needs: gossip spreads it, and it outlives a restart.
 var topics = []string{
 	federation.WayTopic, healthTopic, broadcast.Releases, broadcast.Circulars, keepingTopic, broadcast.Months, tracingTopic, officerNamesTopic,
+	broadcast.Answers,
 }
 
 // statementsRow is the row of Settings with the statements of one topic.
-func statementsRow(topic string) string { return "statements " + topic }
+var statementsRow = stored.Setting[[]federation.Statement]{ID: "statements "}
 
 // keptStatements reads the statements from before a restart. Those that cannot be read come
 // again from the other members.
@@ -28,7 +30,7 @@ func keptStatements(f *datadir.Folder) map[string][]federation.Statement {
 	all := map[string][]federation.Statement{}
 	for _, topic := range topics {
 		var kept []federation.Statement
-		if err := f.Setting(statementsRow(topic), &kept); err != nil {
+		if err := f.Setting(statementsRow.Of(topic), &kept); err != nil {
 			f.Log.Warn("the statements of the members cannot be read", "topic", topic, "err", err)
 		}
 		all[topic] = kept
@@ -49,7 +51,7 @@ func (rt *FederationRuntime) keepStatements(gossip *federation.Gossip, kept map[
 		rt.stateOfficerNames(gossip)
 		for _, topic := range topics {
 			now := gossip.Statements(topic)
-			if !slices.EqualFunc(now, kept[topic], same) && rt.folder.SaveSetting(rt.done, statementsRow(topic), now) == nil {
+			if !slices.EqualFunc(now, kept[topic], same) && rt.folder.SaveSetting(rt.done, statementsRow.Of(topic), now) == nil {
 				kept[topic] = now
 			}
 		}

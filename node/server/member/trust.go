@@ -135,12 +135,17 @@ func withIntroduced(listed, introduced []link.Peer) []link.Peer {
 // verify checks a signature of another node's signing key. It is called under a
 // lock of memberlist, so it only looks things up.
 func (rt *FederationRuntime) verify(node string, msg, sig []byte) bool {
+	key := rt.signingKey(node)
+	return key != nil && ed25519.Verify(key, msg, sig)
+}
+
+// signingKey is nil until this node has read the member's key in the ledger.
+func (rt *FederationRuntime) signingKey(node string) ed25519.PublicKey {
 	keys := rt.keys.Load()
 	if keys == nil {
-		return false
+		return nil
 	}
-	key, ok := (*keys)[node]
-	return ok && ed25519.Verify(key, msg, sig)
+	return (*keys)[node]
 }
 
 // peerOf is a member as the port knows it. A balai that was only invited has no

@@ -230,6 +230,15 @@ func (m *Member) Head(context.Context) (membership.Head, error) {
 	return head, err
 }
 
+// SinceLeader returns how long ago this node heard the ledger's leader, or a negative time if it has not since its start.
+func (m *Member) SinceLeader() time.Duration {
+	c := m.Connection()
+	if c == nil {
+		return -1
+	}
+	return c.ledger.Status().LastContact
+}
+
 // IsCatchingUp reports whether this node may not know all members yet.
 func (m *Member) IsCatchingUp() bool {
 	c := m.Connection()

@@ -121,6 +121,16 @@ func (m *Member) IsRelayed(code domain.BalaiCode) bool {
 	return c != nil && c.isClosed(ledger.NodeID(code))
 }
 
+// KnowsNoQuestions reports whether a member has shown that its release is older than 1.2, which brought the lease too.
+func (m *Member) KnowsNoQuestions(code domain.BalaiCode) bool {
+	c := m.Connection()
+	if c == nil || code == m.id.Balai() {
+		return false
+	}
+	way, hasStated := c.gossip.Load().ReachabilityOf(string(code))
+	return hasStated && !way.RenewsLease
+}
+
 // HoldsNoCases reports whether a member only carries and votes.
 func (m *Member) HoldsNoCases(code domain.BalaiCode) bool {
 	if code == m.id.Balai() {

@@ -7,6 +7,7 @@ import (
 
 	"serasi/federation/rpc"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/server/datadir"
 	"serasi/replication/ledger"
 )
@@ -16,7 +17,7 @@ import (
 // invitation leads to. Other members still hold the invitation as open until it expires.
 
 // withdrawnRow, followed by the code of the invited balai, is the row of Settings with the keys of withdrawn invitations, in hex.
-const withdrawnRow = datadir.NotKeptRow + "withdrawn invitations "
+var withdrawnRow = stored.Setting[[]string]{ID: datadir.NotKeptRow + "withdrawn invitations "}
 
 // WithdrawInvitations makes this node refuse all unused invitations that it has made for a balai so far.
 // The error is NotFound if there is none. A repeat succeeds until they expire.
@@ -37,13 +38,13 @@ func (m *Member) WithdrawInvitations(ctx context.Context, by domain.Actor, code 
 	if err := m.record(ctx, by, "withdraw invitation"); err != nil {
 		return err
 	}
-	return c.folder.SaveSetting(ctx, withdrawnRow+string(code), keys)
+	return c.folder.SaveSetting(ctx, withdrawnRow.Of(code), keys)
 }
 
 // unusedInvitations returns the keys of this node's invitations for a balai, including those that it has withdrawn before.
 func (rt *FederationRuntime) unusedInvitations(code domain.BalaiCode) (keys []string, err error) {
 	var deferred []deferredInvitation
-	if err := rt.folder.Setting(deferredRow+string(code), &deferred); err != nil {
+	if err := rt.folder.Setting(deferredRow.Of(code), &deferred); err != nil {
 		return nil, err
 	}
 	for _, d := range deferred {
@@ -62,7 +63,7 @@ func (rt *FederationRuntime) unusedInvitations(code domain.BalaiCode) (keys []st
 
 func (rt *FederationRuntime) refuseWithdrawn(r rpc.JoinRequest) error {
 	var withdrawn []string
-	if err := rt.folder.Setting(withdrawnRow+r.Code, &withdrawn); err != nil {
+	if err := rt.folder.Setting(withdrawnRow.Of(r.Code), &withdrawn); err != nil {
 		return err
 	}
 	if slices.Contains(withdrawn, hex.EncodeToString(r.Invitation[:])) {

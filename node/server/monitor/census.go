@@ -1,6 +1,7 @@
 package monitor
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"time"
@@ -10,12 +11,13 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/referral"
+	"serasi/node/referrals/flows"
 	"serasi/node/server/member"
 	"serasi/replication/ledger"
 )
 
-// census keeps the last count of this balai's part of the ledger. Counting reads all
-// handoffs there ever were, so the monitor does it only now and then.
+// census keeps the last count of the ledger. Counting reads every case that ever travelled, so the monitor does it
+// only now and then.
 type census struct {
 	mu   sync.Mutex // guards last and at
 	last counted
@@ -28,11 +30,13 @@ type counted struct {
 	overdue   int            // offers to us, unanswered for two working days
 	stuck     map[string]int // past the deadline of their stage, by stage
 	open      map[health.HandoffPart]int
-	late      []health.LateHandoffs // between all balai, the oldest first
-	custody   int                   // cases that are ours by the ledger
-	members   int                   // active
-	approvals int                   // balai that asked to join
-	holidays  int                   // year whose list of holidays should be entered now; 0: none
+	late      []health.LateHandoffs    // between all balai, the oldest first
+	waiting   map[domain.BalaiCode]int // between all balai, by the one that must act
+	all       health.AllHandoffs
+	custody   int // cases that are ours by the ledger
+	members   int // active
+	approvals int // balai that asked to join
+	holidays  int // year whose list of holidays should be entered now; 0: none
 }
 
 // censusEvery is how long a count stays valid while the ledger is unchanged, and
@@ -66,7 +70,8 @@ func (m *Monitor) countLedger(now time.Time) counted {
 }
 
 func (m *Monitor) recount(conn *member.FederationRuntime, now time.Time) counted {
-	c := counted{stuck: map[string]int{}, open: map[health.HandoffPart]int{}}
+	c := counted{stuck: map[string]int{}, open: map[health.HandoffPart]int{}, waiting: map[domain.BalaiCode]int{}}
+	c.all.Open = map[health.KindAndStage]int{}
 	calendar := care.DefaultCalendar()
 	_ = m.Folder.DB.View(func(tx domain.Tx) error {
 		own, err := caseload.CalendarOf(tx)
@@ -79,12 +84,14 @@ func (m *Monitor) recount(conn *member.FederationRuntime, now time.Time) counted
 	unanswered := func(offered time.Time) bool {
 		return calendar.Between(domain.DayOf(offered.In(m.Folder.Zone)), domain.DayOf(now.In(m.Folder.Zone))) > answerWithin
 	}
+	open, _ := m.Flows.Open() // the ledger's own checks report that it cannot be read
+	c.all.Steps, _ = m.Flows.Totals()
+	for _, h := range open {
+		c.handoff(h, m.Folder.ID.Code, now, unanswered)
+		c.noteIfLate(h, now, unanswered)
+		c.noteOpen(h, now)
+	}
 	_ = conn.Ledger().View(func(v ledger.View) error { // nothing in it fails
-		v.Handoffs(ledger.ID{}, func(h ledger.Handoff) bool {
-			c.handoff(h, m.Folder.ID.Code, now, unanswered)
-			c.noteIfLate(h, now, unanswered)
-			return true
-		})
 		v.Custodies(func(x ledger.Custody) bool {
 			if x.Owner == m.Folder.ID.Code {
 				c.custody++
@@ -101,15 +108,23 @@ func (m *Monitor) recount(conn *member.FederationRuntime, now time.Time) counted
 		}
 		return nil
 	})
-	slices.SortStableFunc(c.late, func(a, b health.LateHandoffs) int { return a.Since.Compare(b.Since) })
+	slices.SortFunc(c.late, func(a, b health.LateHandoffs) int {
+		return cmp.Or(a.Since.Compare(b.Since), cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To), cmp.Compare(a.Why, b.Why))
+	})
 	return c
+}
+
+// noteOpen counts an open handoff between any two balai.
+func (c *counted) noteOpen(h ledger.Handoff, now time.Time) {
+	_, balai := flows.WaitsFor(h)
+	c.waiting[balai]++
+	c.all.Open[health.KindAndStage{Kind: flows.KindName(h.Kind), Stage: h.Stage.String()}]++
+	c.all.Oldest = max(c.all.Oldest, domain.Since(now, h.Offered.Time()))
 }
 
 func (c *counted) handoff(h ledger.Handoff, self ledger.NodeID, now time.Time, late func(time.Time) bool) {
 	var box referral.Box
 	switch {
-	case h.Stage.Ended():
-		return
 	case h.To == self:
 		box = referral.In
 	case h.From == self:
@@ -133,8 +148,6 @@ const deliverWithin = time.Hour
 func (c *counted) noteIfLate(h ledger.Handoff, now time.Time, unanswered func(time.Time) bool) {
 	l := health.LateHandoffs{From: domain.BalaiCode(h.From), To: domain.BalaiCode(h.To), Count: 1, Since: h.Offered.Time()}
 	switch {
-	case h.Stage.Ended():
-		return
 	case h.Stage == ledger.Offered && h.Delivered == 0 && domain.Since(now, l.Since) > deliverWithin:
 		l.Why = health.Undelivered
 	case h.Stage == ledger.Offered && unanswered(l.Since):

@@ -9,12 +9,12 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 )
 
 // planRow holds the hours and the maintenance of a health.ServerPlan.
-const planRow = "server plan"
+var planRow = stored.Setting[health.ServerPlan]{ID: "server plan"}
 
 // CurrentPlan is when this server is planned to be off, as last read.
 func (m *Monitor) CurrentPlan() health.ServerPlan {
@@ -28,7 +28,7 @@ func (m *Monitor) CurrentPlan() health.ServerPlan {
 func (m *Monitor) readPlan() (plan health.ServerPlan) {
 	now := m.Folder.LocalTime()
 	_ = m.Folder.Guard().ViewImpersonal(func(tx domain.Tx) error { // an unreadable store has a check of its own
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, planRow, &plan); err != nil || !plan.Hours.OffOnHolidays {
+		if _, err := planRow.Get(tx, &plan); err != nil || !plan.Hours.OffOnHolidays {
 			return err
 		}
 		calendar, err := caseload.CalendarOf(tx)
@@ -86,12 +86,12 @@ func (m *Monitor) changePlan(
 			return access.ErrReplaced
 		}
 		var plan health.ServerPlan
-		if _, err := r.Get(table.Settings, domain.NodeOwner, planRow, &plan); err != nil {
+		if _, err := planRow.Get(r, &plan); err != nil {
 			return err
 		}
 		change(&plan)
 		r.Line.Why = why
-		return r.Put(table.Settings, domain.NodeOwner, planRow, plan)
+		return planRow.Put(r, plan)
 	})
 	if err != nil {
 		return health.ServerPlan{}, err

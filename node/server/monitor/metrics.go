@@ -122,7 +122,7 @@ func (m *Monitor) readFederation(conn *member.FederationRuntime, facts health.Fa
 		health.GossipAlive:    float64(alive),
 		health.ClockOffset:    facts.Clock.Ahead.Seconds(),
 	})
-	r.Handoffs = c.open
+	r.Handoffs, r.AllHandoffs = c.open, &c.all
 	port := conn.Port().Stats()
 	for proto, n := range port.In {
 		r.Bytes = append(r.Bytes, health.Traffic{Protocol: proto, Direction: "in", Bytes: n})

@@ -22,6 +22,7 @@ import (
 	"serasi/node/platform/store"
 	"serasi/node/platform/telemetry"
 	"serasi/node/referrals/directory"
+	"serasi/node/referrals/flows"
 	"serasi/node/referrals/handoff"
 	"serasi/node/server/backup"
 	"serasi/node/server/datadir"
@@ -37,6 +38,7 @@ type Monitor struct {
 	Member             *member.Member
 	Index              *search.Index
 	Handoffs           *handoff.Service
+	Flows              *flows.Index
 	Courier            *peerqueue.Courier
 	Alerts             []*alert.Sender
 	Tracer             *telemetry.Tracer

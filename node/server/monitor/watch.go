@@ -79,10 +79,10 @@ func (m *Monitor) watch() health.ClusterHealth {
 		plate := m.Folder.Names.Of(code)
 		names[code] = health.Nameplate{Name: plate.Short(), Town: plate.Town, Phone: plate.Phone, Region: plate.Region}
 	}
-	late := m.countLedger(facts.Now).late
+	counted := m.countLedger(facts.Now)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.watcher.Watch().Completed(names, late)
+	return m.watcher.Watch().Completed(names, counted.late).WithWaiting(counted.waiting)
 }
 
 // Watching returns of which balai by is told when they fall gravely ill.

@@ -75,7 +75,7 @@ func (r *run) unpackFile(ctx context.Context) (err error) {
 		return err
 	}
 	var restored store.Restored
-	if err := r.folder.Setting(store.RestoredID, &restored); err != nil {
+	if err := r.folder.Setting(store.RestoredRow, &restored); err != nil {
 		return err
 	}
 	r.result.Until = restored.Backup

@@ -14,6 +14,7 @@ var plainRenames = map[string]string{
 	"node/platform/store/restorefile.go":     "many documents share one flush of their folder",
 	"node/platform/store/cachefile.go":       "flushes after it has released the lock that an erasure waits for",
 	"node/platform/store/compact.go":         "must switch to the new file even if the flush fails",
+	"node/platform/store/packet.go":          "a packet that a power cut has damaged is fetched again",
 	"node/platform/store/replay.go":          "moves documents that can be fetched again",
 	"replication/internal/disk/files.go":     "lies below package server, and has the same three steps in Rename",
 }

@@ -16,8 +16,8 @@ var endDateName = regexp.MustCompile(`Until|Expir|Ends|End$|Deadline|NotAfter|Va
 func TestEveryStoredEndDateHasAReminderOrAReason(t *testing.T) {
 	src := typed(t)
 	found := endDates{seen: map[types.Type]bool{}, fields: map[string]*types.Var{}}
-	for _, row := range src.storedTypes() {
-		found.collect(row, "")
+	for _, h := range src.handles() {
+		found.collect(h.row, "")
 	}
 	reminded := map[types.Object]bool{}
 	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
@@ -36,26 +36,6 @@ func TestEveryStoredEndDateHasAReminderOrAReason(t *testing.T) {
 			t.Errorf("testdata/noreminder.txt lists %s, which is no stored end date", name)
 		}
 	}
-}
-
-// storedTypes returns the declared types of all tables, and what is read from or written to a table of any type.
-func (s *source) storedTypes() (rows []types.Type) {
-	tables := s.tableNames()
-	for _, name := range tables {
-		for declared := range strings.SplitSeq(name.Table().Row, ", ") {
-			rows = append(rows, s.named[strings.TrimPrefix(declared, "[]")])
-		}
-	}
-	isTable := func(arg ast.Expr) bool {
-		sel, ok := arg.(*ast.SelectorExpr)
-		return ok && types.ExprString(sel.X) == "table" && tables[sel.Sel.Name] != ""
-	}
-	s.eachCall(func(call *ast.CallExpr) {
-		if slices.ContainsFunc(call.Args, isTable) {
-			rows = append(rows, s.rowTypes(call)...)
-		}
-	})
-	return rows
 }
 
 // endDates collects the fields that are named like an end, and can hold a date.

@@ -32,6 +32,7 @@ var fences = map[string][]string{
 	"go.etcd.io/bbolt":                    {"node/platform/store", "replication/internal/fsm", "replication/internal/disk", "replication/pages"},
 	"github.com/hashicorp/raft":           {"replication", "replication/internal/...", "node/tests/nodetest"}, // there to attack it
 	"github.com/hashicorp/raft-wal":       {"replication/internal/storage"},
+	"github.com/tidwall/btree":            {"node/platform/store", "node/domain/domaintest"},
 	"github.com/hashicorp/memberlist":     {"federation"},
 	"google.golang.org/grpc":              {"federation/rpc", "federation/federationpb", "node/platform/telemetry", sideBySide},
 	"google.golang.org/protobuf":          {"federation/rpc", "federation/federationpb", sideBySide},
@@ -62,7 +63,8 @@ var fences = map[string][]string{
 	"github.com/standard-webhooks":        {"node/api/webhook"},
 	"github.com/spf13/cobra":              {"cmd/..."},
 	"golang.org/x/text/encoding":          {"node/domain/input/textfile"},
-	"golang.org/x/time/rate":              {"node/api/apigateway", "replication"}, // it reads the clock, so never in the ledger's rules
+	// It reads the clock, so it is never for the ledger's rules.
+	"golang.org/x/time/rate":              {"node/api/apigateway", "node/server/backup/peerbackup", "replication"},
 	"golang.org/x/term":                   {cliDir + "cli/terminal", "cmd/serasi-officer"},
 	"go.yaml.in/yaml/v3":                  {"node/server/settings"},
 	"go.etcd.io/etcd":                     {},

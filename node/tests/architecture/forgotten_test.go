@@ -3,6 +3,7 @@ package architecture_test
 import (
 	"go/ast"
 	"go/types"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -32,16 +33,61 @@ func TestWhoeverStoresAFileNamesIt(t *testing.T) {
 
 // Whoever adds a table must say whether somebody can wait in it, or they would wait unseen.
 func TestEachTableWaitsOrIsQuiet(t *testing.T) {
-	quiet := linesOf(t, "testdata/quiet*.txt")
-	src, read := typed(t), map[string]bool{}
-	src.eachUse(func(used types.Object, in string, _ ast.Decl) {
-		if (in == "tasklist" || in == "renewal") && used.Pkg() != nil && used.Pkg().Name() == "table" { // in its lists of tables
-			read[used.Name()] = true
+	quiet, graph := linesOf(t, "testdata/quiet*.txt"), typed(t).references()
+	roots := []string{
+		"tasklist.reader.follow", "tasklist.inputs.read", "tasklist.ownSources", "renewal.Sources",
+		"caseload.Cases.duesIn", "caseload.Cases.Unasked",
+	}
+	for _, provider := range graph.taskProviders(t) {
+		roots = append(roots, provider.Pkg().Name()+".Tasks")
+	}
+	read := graph.tablesReachedFrom(t, roots)
+	for name := range typed(t).tableNames() {
+		switch way, isQuiet := read[name], slices.Contains(quiet, name); {
+		case way == "" && !isQuiet:
+			t.Errorf("table.%s must be either read for the task list, or in a file testdata/quiet*.txt", name)
+		case way != "" && isQuiet:
+			t.Errorf("take %s out of testdata/quiet*.txt: it is read by %s", name, way)
+		}
+	}
+}
+
+// taskProviders returns the functions with which features declare their tasks.
+func (g referenceGraph) taskProviders(t *testing.T) (all []*types.Func) {
+	for name, declared := range g.byName {
+		fn, isFunc := declared.(*types.Func)
+		if isFunc && strings.HasSuffix(name, ".Tasks") && fn.Signature().Results().String() == "(serasi/node/domain/todo.Provider)" {
+			all = append(all, fn)
+		}
+	}
+	if len(all) < 10 {
+		t.Errorf("only %v declare tasks", all)
+	}
+	return all
+}
+
+func TestAFeatureBringsItsOwnTasks(t *testing.T) {
+	graph, usedBy := typed(t).references(), map[types.Object][]string{}
+	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
+		if used.Name() == "Tasks" {
+			usedBy[used] = append(usedBy[used], in)
 		}
 	})
-	for name := range src.tableNames() {
-		if read[name] == slices.Contains(quiet, name) {
-			t.Errorf("table.%s must be either in a list of node/office/tasklist, or in a file testdata/quiet*.txt", name)
+	forTests, err := os.ReadFile(top + "/node/tests/tasktest/tasktest.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	imports := importGraph(t)["node/office/tasklist"]
+	for _, provider := range graph.taskProviders(t) {
+		pkg := provider.Pkg()
+		if !slices.ContainsFunc(usedBy[provider], func(in string) bool { return strings.HasSuffix(in, ".Hooks") }) {
+			t.Errorf("%s.Tasks is not among the feature's Hooks", pkg.Name())
+		}
+		if !strings.Contains(string(forTests), pkg.Name()+".Tasks(") {
+			t.Errorf("add %s.Tasks to tasktest.Providers, so that its kinds are tested", pkg.Name())
+		}
+		if slices.Contains(imports, strings.TrimPrefix(pkg.Path(), "serasi/")) {
+			t.Errorf("tasklist imports %s: use a field of todo.Provider or todo.Kind instead", pkg.Name())
 		}
 	}
 }

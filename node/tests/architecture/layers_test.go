@@ -44,6 +44,7 @@ var protected = map[string][]string{
 	"replication":         {"node/server", "node/server/datadir", "node/server/member", "node/referrals/handoff/internal/outbox", "node/server/monitor", "node/server/bench", "node/tests/nodetest"},
 	"replication/ledger": append([]string{
 		"replication/...", "node/referrals/handoff/...", "node/cases/journey", "node/office/report/national", "node/referrals/custody", "node/cluster/officer",
+		"node/referrals/flows",
 	}, runtimePackages...),
 	"federation/...": append([]string{"federation/..."}, runtimePackages...),
 }
@@ -78,7 +79,8 @@ func layerFaults(pkg, imported string) (all []string) {
 			refuse(fmt.Sprintf("it is only for %v", users))
 		}
 	}
-	if slices.Contains(standalone, pkg) {
+	sharesTheSimulatedLine := pkg == sideBySide && imported == "node/server/bench/faultproxy" // no node runs it
+	if slices.Contains(standalone, pkg) && !sharesTheSimulatedLine {
 		refuse("it stands alone")
 	}
 	isPages := matches("node/web/...", pkg)

@@ -19,6 +19,8 @@ func TestOnlyListingReadsACursor(t *testing.T) {
 	exempt := []string{
 		"cases/search",   // it has sort keys of its own
 		"server/monitor", // its cursor is an event of the ledger
+
+		"referrals/handoff/internal/record", // its cursor is a position in the feed of changes, and no page of a list
 	}
 	for feature := range importGraph(t) {
 		name, ours := strings.CutPrefix(feature, "node/")

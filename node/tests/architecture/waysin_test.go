@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/domain/data/table"
 	"serasi/testdata/sourcefiles"
 )
 
@@ -51,16 +52,18 @@ func testSources(t *testing.T) string {
 }
 
 func waysIn(src *source) map[string]bool {
-	tables := []string{"table.Notes", "table.FormAnswers", "table.Visits"}
+	tables := []table.Name{table.Notes, table.FormAnswers, table.Visits}
+	names := src.tableNames()
 	src.eachNode(func(n ast.Node, in string, _ ast.Decl) {
 		if spec, ok := n.(*ast.ValueSpec); ok && in == "table" && len(spec.Values) == 1 && calls(spec.Values[0], "ofSomebody") {
-			tables = append(tables, "table."+spec.Names[0].Name)
+			tables = append(tables, names[spec.Names[0].Name])
 		}
 	})
-	isWatched := func(arg ast.Expr) bool { return slices.Contains(tables, types.ExprString(arg)) }
+	handles := src.handles()
+	isWatched := func(operand ast.Expr) bool { return slices.Contains(tables, handles[src.objectOf(operand)].table) }
 	ways := map[string]bool{}
 	src.eachNode(func(n ast.Node, in string, _ ast.Decl) {
-		stores := calls(n, "put", "Put", "addIfMissing", "saveRecord") && slices.ContainsFunc(n.(*ast.CallExpr).Args, isWatched)
+		stores := calls(n, "put", "Put", "addIfMissing", "saveRecord") && slices.ContainsFunc(operandsOf(n.(*ast.CallExpr)), isWatched)
 		if stores || calls(n, "putNote", "PutAnswer", "saveNew") {
 			ways[in] = true
 		}

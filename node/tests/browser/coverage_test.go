@@ -25,6 +25,7 @@ var unseen = map[string]string{
 	"/lapangan/bawa/ikon.svg": "a picture",
 	"/masuk/ulang":            "asked for five minutes after signing in; node/web waits with a clock of its own",
 	"/surat/agenda.csv":       "a download",
+	"/arus/berjalan.csv":      "a download",
 	"/surat/{surat}/teks":     "a download",
 	"/surat/{surat}/braille":  "a download",
 	"/surat/{surat}/berkas":   "a download",

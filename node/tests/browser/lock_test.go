@@ -150,6 +150,7 @@ func TestAnIdlePageCoversItselfWithoutTheNode(t *testing.T) {
 	d := newNursesDesk(t)
 	p := d.first
 	d.Stop()
+	p.awaitWords("karena server tidak menjawab") // an answer that the tab read after its clock had moved would renew the session's time
 	p.passMinutes(10)
 	p.fill("text", "Tensi 130/80")
 	p.passMinutes(10)

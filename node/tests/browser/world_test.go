@@ -20,8 +20,7 @@ type world struct {
 	ids      map[string]string // {name} in the path of a row of pages
 }
 
-// startChecked starts a federation, and checks its promises when the test ends. That is cheaper than
-// nodetest.Shared, whose five nodes use a seventh of a core until the last test has ended.
+// startChecked starts a federation, and checks its promises when the test ends.
 func startChecked(t *testing.T, codes ...string) *nodetest.Cluster {
 	t.Helper()
 	c := nodetest.Start(t, nil, codes...)
@@ -67,6 +66,7 @@ func buildWorld(t testing.TB) *world {
 	w.goOnTrip()
 	w.trace()
 	w.publish()
+	w.askAllBalai()
 	w.endanger()
 	w.serve("Fitri Contoh")
 	w.nurseServed(nurse)

@@ -11,7 +11,9 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
+	"serasi/node/tests/tasktest"
 )
 
 const unheardArrival = "an arrival that the sender cannot hear of"
@@ -24,7 +26,7 @@ type pages struct {
 	residents map[domain.CaseID]shift.Resident // the nurse's round and roll call
 	given     map[domain.CaseID]bool           // who got yesterday's dose
 	noGrant   bool                             // the round says that her grant has ended
-	tasks     map[string][]tasklist.TaskItem   // by login
+	tasks     map[string][]todo.TaskItem       // by login
 }
 
 // A round is a morning on which a nurse's pages showed a person.
@@ -43,7 +45,7 @@ func (w *world) read(b *balai) pages {
 	if b.lastDose == w.day-1 {
 		b.Must(nurse, http.MethodGet, path+"?day="+string(w.date().Plus(-1)), nil, &before)
 	}
-	out := pages{map[domain.CaseID]shift.Resident{}, map[domain.CaseID]bool{}, now.GrantNotice != nil, map[string][]tasklist.TaskItem{}}
+	out := pages{map[domain.CaseID]shift.Resident{}, map[domain.CaseID]bool{}, now.GrantNotice != nil, map[string][]todo.TaskItem{}}
 	for _, row := range now.Residents {
 		out.residents[row.Person.Case] = row
 	}
@@ -56,7 +58,7 @@ func (w *world) read(b *balai) pages {
 	return out
 }
 
-func (b *balai) tasksOf(login string) []tasklist.TaskItem {
+func (b *balai) tasksOf(login string) []todo.TaskItem {
 	var list tasklist.TaskItems
 	b.Must(login, http.MethodGet, "/errands", nil, &list)
 	return list.Items
@@ -108,19 +110,19 @@ func (w *world) itemsOf(p *person, b *balai, row shift.Resident) map[item]bool {
 
 // has reports whether a user has a task of one of these kinds. With a person, it must name her.
 func (g pages) has(login string, p *person, kinds ...string) bool {
-	return slices.ContainsFunc(g.tasks[login], func(e tasklist.TaskItem) bool {
+	return slices.ContainsFunc(g.tasks[login], func(e todo.TaskItem) bool {
 		isHers := p == nil || e.Name == p.name
 		return isHers && slices.Contains(kinds, e.Kind)
 	})
 }
 
 func (g pages) hasKey(login, key string) bool {
-	return slices.ContainsFunc(g.tasks[login], func(e tasklist.TaskItem) bool { return e.Key == key })
+	return slices.ContainsFunc(g.tasks[login], func(e todo.TaskItem) bool { return e.Key == key })
 }
 
 // isNewToday reports whether a user has a new task of a kind, which need not name anybody.
 func (b *balai) isNewToday(login, kind string) bool {
-	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.TaskItem) bool {
+	return slices.ContainsFunc(b.today.tasks[login], func(e todo.TaskItem) bool {
 		return e.Kind == kind && !b.yesterday.hasKey(login, e.Key)
 	})
 }
@@ -140,9 +142,9 @@ func (b *balai) isToldSinceShown(login string, p *person) bool {
 }
 
 func (b *balai) isToldSince(before pages, login string, p *person) bool {
-	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.TaskItem) bool {
+	return slices.ContainsFunc(b.today.tasks[login], func(e todo.TaskItem) bool {
 		isOld := before.hasKey(login, e.Key)
-		return !isOld && e.Name == p.name && tasklist.KindOf(e.Kind).Harm == tasklist.HarmSafety
+		return !isOld && e.Name == p.name && tasktest.KindOf(e.Kind).Harm == todo.HarmSafety
 	})
 }
 

@@ -8,9 +8,11 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/feature"
 	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/tasktest"
 )
 
 const deathUndone = "undoes the death"
@@ -209,7 +211,7 @@ func (w *world) checkUnheardDeath(p *person) {
 	}
 	known := b.Handoff(x.id)
 	isCountedOn := known.Ended.IsZero() || known.CareContinues()
-	if isCountedOn && !b.today.has(head, p, tasklist.ToTellOfDeath) && !b.today.has(lead, p, tasklist.RecordUnheard) {
+	if isCountedOn && !b.today.has(head, p, todo.ToTellOfDeath) && !b.today.has(lead, p, tasklist.RecordUnheard) {
 		w.breach(p, "the other balai has not heard of her death, and nobody at %s is asked to tell it", b.Code)
 	}
 }
@@ -218,13 +220,13 @@ func (w *world) checkUnheardDeath(p *person) {
 func (w *world) checkEndIsAsked(p *person) {
 	x := p.transfer
 	if x != nil && x.isAccepted {
-		w.want(p, x.from, head, tasklist.ToTellOfDeath)
-		w.want(p, x.to, head, tasklist.ToTellOfDeath)
+		w.want(p, x.from, head, todo.ToTellOfDeath)
+		w.want(p, x.to, head, todo.ToTellOfDeath)
 		return
 	}
 	w.want(p, p.responsible, lead, tasklist.ToCloseAfterDeath)
 	if p.place() == lapsedThere {
-		w.want(p, x.to, head, tasklist.ToTellOfDeath)
+		w.want(p, x.to, head, todo.ToTellOfDeath)
 	}
 }
 
@@ -249,10 +251,10 @@ func (w *world) checkOutOfCare(p *person, b *balai) {
 
 // asksForCare is false for the tasks that end a case, tell another balai of its end, or ask whether it is the right person.
 func asksForCare(kind string) bool {
-	endsCare := []string{tasklist.ToCloseAfterDeath, tasklist.ToTellOfDeath, tasklist.RecordUnheard, tasklist.NoteUnheard, tasklist.NoDeparture}
+	endsCare := []string{tasklist.ToCloseAfterDeath, todo.ToTellOfDeath, tasklist.RecordUnheard, tasklist.NoteUnheard, tasklist.NoDeparture}
 	if slices.Contains(endsCare, kind) || strings.HasPrefix(kind, tasklist.ToKnow) || kind == tasklist.Removed+"care" {
 		return false
 	}
-	harm := tasklist.KindOf(kind).Harm
-	return harm == tasklist.HarmSafety || harm == tasklist.HarmCare
+	harm := tasktest.KindOf(kind).Harm
+	return harm == todo.HarmSafety || harm == todo.HarmCare
 }

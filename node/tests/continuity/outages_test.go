@@ -7,9 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/office/tasklist"
+	"serasi/node/domain/todo"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/tasktest"
 )
 
 const (
@@ -163,8 +164,8 @@ func (w *world) enterAgain(o *outage) {
 
 // isWarnedOfRestore reports whether a user has a new task that leads to the times whose work may be lost.
 func (b *balai) isWarnedOfRestore(login string) bool {
-	return slices.ContainsFunc(b.tasksOf(login), func(e tasklist.TaskItem) bool {
-		return e.Path == "/server-lama" && tasklist.KindOf(e.Kind).Harm == tasklist.HarmSafety && !b.today.hasKey(login, e.Key)
+	return slices.ContainsFunc(b.tasksOf(login), func(e todo.TaskItem) bool {
+		return e.Path == "/server-lama" && tasktest.KindOf(e.Kind).Harm == todo.HarmSafety && !b.today.hasKey(login, e.Key)
 	})
 }
 

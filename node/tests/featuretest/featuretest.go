@@ -39,7 +39,7 @@ func Base(balai domain.BalaiCode, store *domaintest.Store, clock func() time.Tim
 func FormOneUnit(t testing.TB, store domain.Store, since time.Time) {
 	t.Helper()
 	err := store.Update(t.Context(), func(tx domain.Tx) error {
-		return tx.Put(table.Settings, domain.NodeOwner, access.OneUnitRow, map[string]time.Time{"since": since})
+		return tx.Put(table.Settings, domain.NodeOwner, access.OneUnitRow.ID, map[string]time.Time{"since": since})
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
-	"serasi/node/office/tasklist"
+	"serasi/node/referrals/directory"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -21,14 +21,14 @@ func TestAMemberIsAskedOnceForItsName(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		r := noticeRound{nodetest.Start(t, nil, "TMG", nodetest.Unnamed), t}
 		tmg, unnamed := r.Of("TMG"), r.Of(nodetest.Unnamed)
-		r.hasTasks(tmg, "head", tasklist.BalaiUnnamed, 0)
-		form, page := r.hasTasks(unnamed, "head", tasklist.BalaiUnnamed, 1), r.pagesOf(unnamed, "head")
+		r.hasTasks(tmg, "head", directory.BalaiUnnamed, 0)
+		form, page := r.hasTasks(unnamed, "head", directory.BalaiUnnamed, 1), r.pagesOf(unnamed, "head")
 		page(form, url.Values{"sentra": {"3"}}, "sudah memakai nama ini")
 		page(form, url.Values{"sentra": {"23"}}, "sekarang bernama Sentra Efata")
 		r.WaitForName(unnamed.Code, "Sentra Efata")
 		unnamed.Stop()
 		unnamed.Start()
-		r.hasTasks(unnamed, "head", tasklist.BalaiUnnamed, 0)
+		r.hasTasks(unnamed, "head", directory.BalaiUnnamed, 0)
 
 		found, err := tmg.As("head").Directory(t.Context(), client.DirectoryQuery{Q: "Efata"})
 		if err != nil || len(found.Items) != 1 || !found.Items[0].Connected {
@@ -73,7 +73,7 @@ func TestARenamedBalaiChangesEverywhereButInSignedLetters(t *testing.T) {
 		page("/direktori?cari=efata", nil, "Sentra Cendana", "Kupang")
 		page("/nasional", nil, "Cendana")
 		r.pagesOf(tmg, "admin")("/pantau", nil, "Cendana", "Kupang")
-		r.hasTasks(tmg, "head", tasklist.NewLetterhead, 0)
+		r.hasTasks(tmg, "head", directory.NewLetterhead, 0)
 		r.Check()
 	})
 }
@@ -93,8 +93,8 @@ func TestAFolderWithoutAProfileKeepsItsNameOrAsksForOne(t *testing.T) {
 		}
 		r.WaitForName("TMG", "TMG")
 		r.WaitForName("MGL", "Sentra Antasena")
-		r.hasTasks(r.Of("MGL"), "head", tasklist.BalaiUnnamed, 0)
-		r.hasTasks(r.Of("TMG"), "head", tasklist.BalaiUnnamed, 1)
+		r.hasTasks(r.Of("MGL"), "head", directory.BalaiUnnamed, 0)
+		r.hasTasks(r.Of("TMG"), "head", directory.BalaiUnnamed, 1)
 		r.Check()
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"serasi/node/client"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/recoverykey"
 	"serasi/node/server/backup"
 	"serasi/node/server/datadir"
@@ -38,7 +39,7 @@ func testOnlyANewRecoveryKeyMustBePostQuantum(t *testing.T) {
 		t.Errorf("an X25519 key as the first one: %v", err)
 	}
 	_, err := datadir.Use(cfg, func(f *datadir.Folder) (any, error) { // as an earlier release has stored it
-		return nil, f.SaveSetting(ctx, "backup recipient", classic)
+		return nil, f.SaveSetting(ctx, stored.Setting[string]{ID: "backup recipient"}, classic)
 	})
 	must(t, err)
 	srk.Start()

@@ -9,6 +9,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/office/publicrequest"
 	"serasi/node/office/tasklist"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -59,7 +60,10 @@ func testAClosedDayReachesAllFeatures(t *testing.T) {
 	if want := []string{"course Menjahit", "task Karsono", "fitting Karsono", "request "}; !slices.Equal(booked, want) {
 		t.Errorf("booked were %q, want %q", booked, want)
 	}
-	told := []int{kinds(worker, "notice closed day"), kinds(head, "notice closed day"), kinds(b.As("desk"), tasklist.RequestCancelled), kinds(head, tasklist.DecreeMissing)}
+	told := []int{
+		kinds(worker, "notice closed day"), kinds(head, "notice closed day"),
+		kinds(b.As("desk"), publicrequest.RequestCancelled), kinds(head, tasklist.DecreeMissing),
+	}
 	if !slices.Equal(told, []int{2, 1, 1, 0}) {
 		t.Errorf("worker, head and desk have %v errands", told)
 	}

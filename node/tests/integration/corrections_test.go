@@ -11,6 +11,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/office/tasklist"
+	"serasi/node/referrals/directory"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -200,15 +201,15 @@ func TestRenamingTheBalaiAsksForANewLetterhead(t *testing.T) {
 		const ownWording = "KEMENTERIAN SOSIAL\n" // the default letterhead follows the name by itself
 		setLetterhead(0, ownWording+strings.ToUpper(srk.Name()))
 		for version, name := range []string{"Sentra Harapan Baru", "Sentra Harapan"} {
-			r.hasTasks(srk, "head", tasklist.NewLetterhead, 0)
+			r.hasTasks(srk, "head", directory.NewLetterhead, 0)
 			p, err := srk.As("head").OwnProfile(ctx)
 			r.ok(err)
 			p.Name = name
 			r.ok(errOf(srk.As("head").SetOwnProfile(ctx, p.Version, p)))
 			lines := ownWording + strings.ToUpper(name)
-			page(r.hasTasks(srk, "head", tasklist.NewLetterhead, 1), nil, lines+"</textarea>")
+			page(r.hasTasks(srk, "head", directory.NewLetterhead, 1), nil, lines+"</textarea>")
 			setLetterhead(version+1, lines)
 		}
-		r.hasTasks(srk, "head", tasklist.NewLetterhead, 0)
+		r.hasTasks(srk, "head", directory.NewLetterhead, 0)
 	})
 }

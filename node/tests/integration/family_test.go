@@ -295,7 +295,7 @@ func TestAnErasureRemovesTheReasonFromARelativesTransfer(t *testing.T) {
 		for _, b := range []*nodetest.Balai{m.from, m.to} { // the destination never knew of the baby
 			b.Stop()
 			b.Inside(func(tx domain.Tx) error {
-				return stored.All(tx, table.Correspondence, func(_, _ string, row json.RawMessage) error {
+				return stored.JSON(table.Correspondence).All(tx, func(_, _ string, row json.RawMessage) error {
 					if found := nodetest.Leaks(row, "Zqsakit", over.Case.Handle); len(found) > 0 {
 						m.Errorf("%s keeps %q", b.Code, found)
 					}

@@ -66,7 +66,7 @@ func (m groupMove) keepsNothingOf(b *nodetest.Balai, words ...string) {
 	defer b.Start()
 	for _, name := range []table.Name{table.FamilyLinks, table.Correspondence} {
 		b.Inside(func(tx domain.Tx) error {
-			return stored.All(tx, name, func(_, _ string, row json.RawMessage) error {
+			return stored.JSON(name).All(tx, func(_, _ string, row json.RawMessage) error {
 				if found := nodetest.Leaks(row, words...); len(found) > 0 {
 					m.Errorf("%s keeps %q in %s", b.Code, found, name)
 				}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -97,7 +98,7 @@ func testALetterIsGenuineAtEveryBalai(t *testing.T) {
 		for _, role := range []string{"worker", "supervisor", "head"} {
 			var page tasklist.TaskItems
 			b.Must(role, http.MethodGet, "/errands", nil, &page)
-			if i := slices.IndexFunc(page.Items, func(e tasklist.TaskItem) bool { return strings.HasPrefix(e.Kind, tasklist.LetterWaits) }); i >= 0 {
+			if i := slices.IndexFunc(page.Items, func(e todo.TaskItem) bool { return strings.HasPrefix(e.Kind, tasklist.LetterWaits) }); i >= 0 {
 				t.Errorf("%s of %s has still to see to a letter: %+v", role, b.Code, page.Items[i])
 			}
 		}

@@ -108,10 +108,12 @@ func testEveryNodeShowsTheSameCountry(t *testing.T) {
 	gwa.WaitLevel()
 	agree("the restored balai to have all back, also its own", 20)
 
-	if page := pageOf(t, sewa, "menteri", "/"); !strings.Contains(page, "Januari 2026: paling sedikit 20 orang") || strings.Contains(page, "/direktori") {
+	page := pageOf(t, sewa, "menteri", "/")
+	if !strings.Contains(page, "Januari 2026: paling sedikit 20 orang") || strings.Contains(page, "/kasus") {
 		t.Errorf("the first page of the ministry: %s", page)
 	}
-	for _, path := range []string{"/node/status", "/members", "/directory", "/colleagues", "/cases", "/reports/2026-01", "/national/2026-01/own", "/watch"} {
+	sewa.Must("menteri", http.MethodGet, "/directory", nil, nil)
+	for _, path := range []string{"/node/status", "/members", "/colleagues", "/cases", "/reports/2026-01", "/national/2026-01/own", "/watch"} {
 		if err := sewa.Do("menteri", http.MethodGet, path, nil, nil); !client.IsStatus(err, http.StatusForbidden) {
 			t.Errorf("the ministry reads %s: %v", path, err)
 		}

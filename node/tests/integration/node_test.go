@@ -14,7 +14,7 @@ import (
 
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(400) // dozens of nodes in one process, which has the memory and needs the processor
-	wait.Main(m, nodetest.EndShared, wait.WatchTempFolder())
+	wait.Main(m, wait.WatchTempFolder())
 }
 
 // A case opened at one balai is offered, accepted, travels and is received at

@@ -89,7 +89,7 @@ func TestAWaitingTransferSaysWhy(t *testing.T) {
 		r.Heal("TMG")
 		kpg.Act(h.ID, "decline", map[string]any{"reason": "penuh"})
 		tmg.WaitStage(h.ID, "declined")
-		r.pagesOf(tmg, "admin")("/antrean/rujukan", nil, "Tidak ada rujukan antarbalai")
+		r.pagesOf(tmg, "admin")("/antrean/rujukan", nil, "Tidak ada rujukan balai ini")
 		r.Check()
 	})
 }

@@ -9,8 +9,6 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -177,7 +175,7 @@ func TestDocumentsLeaveOnlyForWhoeverMustPassThemOn(t *testing.T) {
 }
 
 func countContents(tx domain.Tx, id domain.CaseID) (here, awaited int) {
-	docs, _ := stored.Rows[domain.Document](tx, table.Documents, id)
+	docs, _ := domain.DocumentsTable.Rows(tx, id)
 	for _, d := range docs {
 		if d.Awaited {
 			awaited++

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/restorereview"
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/staffing"
-	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -105,7 +105,7 @@ func reviewWithoutAdmin(t *testing.T, head, officer *client.Client) {
 	for _, reviewer := range []*client.Client{head, officer} {
 		tasks, err := reviewer.ListErrands(t.Context(), client.ListErrandsQuery{})
 		must(t, err)
-		if !slices.ContainsFunc(tasks.Items, func(e client.Errand) bool { return e.Kind == tasklist.ToReadmit }) {
+		if !slices.ContainsFunc(tasks.Items, func(e client.Errand) bool { return e.Kind == restorereview.ToReadmit }) {
 			t.Errorf("a reviewer has no task: %+v", tasks.Items)
 		}
 		must(t, errOf(reviewer.ConfirmReview(t.Context(), client.ReviewAnswer{})))

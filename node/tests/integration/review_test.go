@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/restorereview"
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/staffing"
-	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
@@ -166,7 +166,8 @@ func testARestoreLetsNobodyBackInUnseen(t *testing.T) {
 	told := func() (task, doctor bool) {
 		all, err := head.ListErrands(ctx, client.ListErrandsQuery{})
 		w.ok(err)
-		return slices.ContainsFunc(all.Items, func(e client.Errand) bool { return e.Kind == tasklist.ToReadmit }), w.Checkup().Has("access.suspended")
+		isReview := func(e client.Errand) bool { return e.Kind == restorereview.ToReadmit }
+		return slices.ContainsFunc(all.Items, isReview), w.Checkup().Has("access.suspended")
 	}
 	if task, doctor := told(); !task || !doctor {
 		t.Errorf("the head is told: %v, the doctor says it: %v", task, doctor)

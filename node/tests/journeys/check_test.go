@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/care/shift"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/inbox"
 	"serasi/node/office/tasklist"
 	"serasi/node/tests/nodetest"
@@ -55,20 +56,20 @@ func whole[T any](b *balai, login, path string) (all []T) {
 type lists struct {
 	*balai
 	rows  map[domain.CaseID]shift.Resident
-	tasks map[string][]tasklist.TaskItem // by login
+	tasks map[string][]todo.TaskItem // by login
 }
 
 func (b *balai) read() lists {
-	l := lists{balai: b, rows: b.round(), tasks: map[string][]tasklist.TaskItem{}}
+	l := lists{balai: b, rows: b.round(), tasks: map[string][]todo.TaskItem{}}
 	for _, login := range []string{nurse, lead, head} {
-		l.tasks[login] = whole[tasklist.TaskItem](b, login, "/errands?limit=200")
+		l.tasks[login] = whole[todo.TaskItem](b, login, "/errands?limit=200")
 	}
 	return l
 }
 
 // has reports whether a user has a task of one of these kinds that names her.
 func (l lists) has(login string, p *person, kinds ...string) bool {
-	return slices.ContainsFunc(l.tasks[login], func(e tasklist.TaskItem) bool {
+	return slices.ContainsFunc(l.tasks[login], func(e todo.TaskItem) bool {
 		return e.Name == nameOf(p.number) && slices.Contains(kinds, e.Kind)
 	})
 }
@@ -92,8 +93,8 @@ func (w *world) checkSender() lists {
 		row, isListed := from.rows[p.cases[w.sender]]
 		w.checkPresence(p, w.sender, row, isListed)
 		isOverruled := p.paperwork == handover && p.sender == isBack && w.today == eventDays[len(p.done)]
-		isNurseTold := slices.ContainsFunc(from.tasks[nurse], func(e tasklist.TaskItem) bool { return e.Kind == tasklist.ReturnOverruled })
-		isLeadTold := slices.ContainsFunc(from.tasks[lead], func(e tasklist.TaskItem) bool {
+		isNurseTold := slices.ContainsFunc(from.tasks[nurse], func(e todo.TaskItem) bool { return e.Kind == tasklist.ReturnOverruled })
+		isLeadTold := slices.ContainsFunc(from.tasks[lead], func(e todo.TaskItem) bool {
 			return e.Kind == tasklist.ReturnOverruled && e.Handoff == p.transfer
 		})
 		if isOverruled && !(isNurseTold && isLeadTold) {
@@ -167,7 +168,8 @@ func (w *world) checkOnTheRoad(p *person, from, to lists) {
 
 // stepTasks are the kinds of task that ask for a step. The others remind of something, or ask for a phone call.
 var stepTasks = []string{
-	tasklist.ToArrange, tasklist.Travels, tasklist.ToHandOver, tasklist.ToAgreeToCancel, tasklist.ToTellOfDeath, tasklist.NoDeparture, tasklist.ToLocate,
+	tasklist.ToArrange, tasklist.Travels, tasklist.ToHandOver, tasklist.ToAgreeToCancel, todo.ToTellOfDeath,
+	tasklist.NoDeparture, tasklist.ToLocate,
 	tasklist.ToConfirmReturn, tasklist.ToBringBack, tasklist.ToOfferAgain, tasklist.Ended + "cancelled", tasklist.Ended + "lapsed",
 }
 
@@ -227,7 +229,7 @@ func (w *world) checkListed(p *person, b *balai, item inbox.Item) {
 const ourTurn = "Giliran balai ini"
 
 func (l lists) hasStepTask(p *person) bool {
-	return slices.ContainsFunc(slices.Concat(l.tasks[lead], l.tasks[head]), func(e tasklist.TaskItem) bool {
+	return slices.ContainsFunc(slices.Concat(l.tasks[lead], l.tasks[head]), func(e todo.TaskItem) bool {
 		isOfTransfer := e.Handoff == p.transfer || e.Case == p.cases[l.balai] && strings.HasPrefix(e.Kind, tasklist.Ended)
 		return isOfTransfer && slices.Contains(stepTasks, e.Kind)
 	})

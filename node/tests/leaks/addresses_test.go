@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/office/answers"
 	"serasi/node/tests/nodetest"
 )
 
@@ -89,6 +90,7 @@ func (w *world) staffAtlas() *atlas {
 	for _, thing := range []string{"/reports/$month", "/reports/$month/companions/$lead", "/counter/months/$month", "/national/$month"} {
 		a.addThing(rest + w.common.expand(thing))
 	}
+	a.addThing(rest + "/questions/" + answers.InCareID)
 	a.add(rest+w.common.expand("/calendar/booked?days=$today,$later"), "listBooked")
 	for _, typed := range []string{"village", "activity", "item"} {
 		a.add(withFilter("/case-list", "column="+typed), "filterCases")

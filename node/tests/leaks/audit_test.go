@@ -58,7 +58,7 @@ var onCard = patternsOf("name, name.family")
 func (w *world) evidenceAt(b *nodetest.Balai) evidence {
 	e := evidence{map[string][]trailLine{}, map[*marker][]string{}, map[*marker]bool{}}
 	b.Inside(func(tx domain.Tx) error {
-		lines, err := stored.Rows[trailLine](tx, table.Audit, domain.NodeOwner)
+		lines, err := stored.As[trailLine](table.Audit).Rows(tx, domain.NodeOwner)
 		if err != nil {
 			return err
 		}
@@ -76,7 +76,7 @@ func (w *world) evidenceAt(b *nodetest.Balai) evidence {
 }
 
 func (w *world) noteOwners(tx domain.Tx, t table.Name, e evidence) error {
-	return stored.All(tx, t, func(owner, _ string, row json.RawMessage) (err error) {
+	return stored.JSON(t).All(tx, func(owner, _ string, row json.RawMessage) (err error) {
 		var isCase bool
 		if owner != domain.NodeOwner {
 			isCase, err = tx.Get(table.Cases, owner, owner, new(json.RawMessage))

@@ -20,7 +20,6 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/alert"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -216,10 +215,10 @@ func writeOldRows(tx domain.Tx, id string, imported domain.CaseID, worker string
 	unfiled := object{"form": visit, "by": worker, "at": time.Now().AddDate(0, 0, -8), "fields": url.Values{"text": {"Sehat."}}}
 	changes := []change{
 		{table.Cases, id, id, object{"ppks": []string{"16"}}}, // a confidential category in no group
-		{table.Settings, domain.NodeOwner, access.OneUnitRow, object{"since": nil}},
+		{table.Settings, domain.NodeOwner, access.OneUnitRow.ID, object{"since": nil}},
 		{table.Drafts, domain.NodeOwner, worker + " " + visit, unfiled},
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, imported)
+	steps, err := domain.StepsTable.Rows(tx, imported)
 	if err != nil {
 		return err
 	}

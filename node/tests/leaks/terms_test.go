@@ -84,7 +84,7 @@ func (w *world) takeStock() stock {
 func (s stock) readRows(b *nodetest.Balai) {
 	b.Inside(func(tx domain.Tx) error {
 		for _, t := range table.All() {
-			if err := stored.All(tx, t.Name, func(owner, id string, row json.RawMessage) error {
+			if err := stored.JSON(t.Name).All(tx, func(owner, id string, row json.RawMessage) error {
 				if t.Days > 0 {
 					s.rows[t.Name] = append(s.rows[t.Name], b.Code+owner+id)
 				}

@@ -40,7 +40,7 @@ func (w *world) askForAbsentees(people map[string]*person) facts {
 	}
 	mgl.Stop()
 	mgl.Inside(func(tx domain.Tx) error {
-		receipts, err := stored.Rows[json.RawMessage](tx, table.CourierReceipts, domain.NodeOwner)
+		receipts, err := stored.JSON(table.CourierReceipts).Rows(tx, domain.NodeOwner)
 		told[[2]string{"messages", fmt.Sprint(len(receipts))}]++
 		return err
 	})

@@ -28,7 +28,7 @@ type Balai struct {
 	*balaiState
 }
 
-// balaiState is what all tests have in common that use one node.
+// balaiState is what all views of one node have in common.
 type balaiState struct {
 	Code string
 	Dir  string
@@ -121,7 +121,6 @@ func (b *Balai) Adjust(f func(*datadir.Config)) { f(&b.config) }
 // StopCarrying makes a running balai pass nothing on, so that a line which is cut stays so.
 func (b *Balai) StopCarrying() {
 	b.c.T.Helper()
-	b.c.harms("change a setting")
 	b.config.NoCarry = true
 	b.require("stop carrying", b.applyConfig())
 }
@@ -129,7 +128,6 @@ func (b *Balai) StopCarrying() {
 // SetDiskFull makes a running balai behave as on a nearly full disk, or gives it room again.
 func (b *Balai) SetDiskFull(isFull bool) {
 	b.c.T.Helper()
-	b.c.harms("fill the disk")
 	b.config.Tuning.MinFree = 1
 	if isFull {
 		b.config.Tuning.MinFree = 1 << 62
@@ -299,6 +297,5 @@ func (b *Balai) WaitPacket(id domain.HandoffID) {
 
 // SetClock moves the node's wall clock.
 func (b *Balai) SetClock(by time.Duration) {
-	b.c.harms("move a clock")
 	b.clockOffset.Store(int64(by))
 }

@@ -19,12 +19,9 @@ var Record = map[string]string{
 // Check asks after a test whether the promises hold: the same history
 // everywhere, one custodian a case by the ledger and by the stores, nothing lost
 // of what people were told is kept, nothing doubled, and no command without an
-// answer. On a shared federation EndShared asks that, for all tests together.
+// answer.
 func (c *Cluster) Check() {
 	c.T.Helper()
-	if c.unharmed {
-		return
-	}
 	c.waitIdleLedger()
 	c.WaitDocuments()
 	c.sameChain()

@@ -40,16 +40,15 @@ type Cluster struct {
 	*clusterState
 }
 
-// clusterState is what all tests have in common that use one federation.
+// clusterState is what all views of one federation have in common: see seenBy.
 type clusterState struct {
-	unharmed bool // other tests use it, so no test may harm it
-	officer  officer.Key
-	wiring   wiring
-	dir      string
-	seats    int                   // 0: as a federation has by default
-	quick    func(*datadir.Config) // the test's changes to the settings
-	lineMu   sync.Mutex            // held while lines are cut or healed
-	dying    sync.WaitGroup        // copies of what killed nodes left behind
+	officer officer.Key
+	wiring  wiring
+	dir     string
+	seats   int                   // 0: as a federation has by default
+	quick   func(*datadir.Config) // the test's changes to the settings
+	lineMu  sync.Mutex            // held while lines are cut or healed
+	dying   sync.WaitGroup        // copies of what killed nodes left behind
 
 	trapMu sync.Mutex // guards all below
 	traps  []*Trap
@@ -66,8 +65,6 @@ type clusterState struct {
 // adjust the settings of each node. Everything stops with the test.
 //
 // Without codes it runs TMG, KPG and PLU. Each balai has a name that the others know: see Balai.Name.
-//
-// A test that harms nobody is quicker with Shared.
 func Start(t testing.TB, adjust func(*datadir.Config), codes ...string) *Cluster {
 	t.Helper()
 	return StartWithSeats(t, 0, adjust, codes...)
@@ -292,7 +289,6 @@ func (c *Cluster) Join(code string) *Balai {
 // JoinThrough is Join by the invitation of a certain balai.
 func (c *Cluster) JoinThrough(inviter *Balai, code string) *Balai {
 	c.T.Helper()
-	c.harms("admit a member")
 	b := c.newBalai(code)
 	c.Balai = append(c.Balai, b)
 	b.joinThrough(inviter)
@@ -303,7 +299,6 @@ func (c *Cluster) JoinThrough(inviter *Balai, code string) *Balai {
 // approves it.
 func (c *Cluster) Newcomer(code string) (b *Balai, admit func()) {
 	c.T.Helper()
-	c.harms("admit a member")
 	b = c.newBalai(code)
 	c.Balai = append(c.Balai, b)
 	print := b.ask(c.Balai[0])
@@ -387,7 +382,6 @@ func (c *Cluster) Approve(through *Balai, code string) {
 // Decide has the officer decide about a member: suspend or revoke.
 func (c *Cluster) Decide(through *Balai, act, code string) {
 	c.T.Helper()
-	c.harms("decide about a member")
 	var motion membership.Motion
 	through.Must("admin", http.MethodGet, "/members/"+code+"/motion?act="+act, nil, &motion)
 	c.ordered(act+" "+code, func() error {
@@ -467,7 +461,6 @@ func (b *Balai) Stop() {
 	if b.node == nil {
 		return
 	}
-	b.c.harms("stop a node")
 	b.cancel()
 	select {
 	case err := <-b.ended:

@@ -34,7 +34,6 @@ type Trap struct {
 // CrashAt sets a trap that kills at the passes with these numbers, the first
 // being 1. Passes count only where when says so; nil is always.
 func (c *Cluster) CrashAt(point string, at []int, when func(*Balai) bool, who ...*Balai) *Trap {
-	c.harms("kill a node")
 	t := &Trap{Point: point, at: at, when: when, who: who}
 	c.trapMu.Lock()
 	defer c.trapMu.Unlock()
@@ -80,7 +79,6 @@ func (t *Trap) pass(point string, b *Balai) bool {
 // At calls f whenever the balai passes a point; nil ends that. The node waits for f, so a test
 // can imitate a disk that hangs or is slow.
 func (b *Balai) At(point string, f func()) {
-	b.c.harms("hold up a node")
 	b.c.trapMu.Lock()
 	defer b.c.trapMu.Unlock()
 	if b.moments == nil {

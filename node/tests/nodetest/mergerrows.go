@@ -39,7 +39,7 @@ func (b *Balai) RowsBeforeMerger() MergerRows {
 }
 
 func (m MergerRows) read(tx domain.Tx) error {
-	err := stored.All(tx, table.Cases, func(_, id string, c domain.Case) error {
+	err := domain.CasesTable.All(tx, func(_, id string, c domain.Case) error {
 		if c.State == domain.Open || c.State == domain.Closed {
 			m.cases[id] = c.Handle
 		}
@@ -52,7 +52,7 @@ func (m MergerRows) read(tx domain.Tx) error {
 		if !t.Moves() {
 			continue
 		}
-		err := stored.All(tx, t.Name, func(owner, id string, row json.RawMessage) error {
+		err := stored.JSON(t.Name).All(tx, func(owner, id string, row json.RawMessage) error {
 			if handle := m.cases[owner]; handle != "" {
 				m.rows[movingRow{t.Name, handle, m.commonID(t.Name, id, row)}] = slices.Clone(row)
 			}
@@ -62,7 +62,7 @@ func (m MergerRows) read(tx domain.Tx) error {
 			return err
 		}
 	}
-	return stored.All(tx, table.Forms, func(_, ref string, form json.RawMessage) error {
+	return stored.JSON(table.Forms).All(tx, func(_, ref string, form json.RawMessage) error {
 		m.forms[ref] = string(form)
 		return nil
 	})

@@ -24,7 +24,6 @@ func (b *Balai) ConfirmTime() {
 // version or setting the time back.
 func (c *Cluster) DecideMatter(through *Balai, m membership.Matter) {
 	c.T.Helper()
-	c.harms("decide a matter")
 	var motion membership.Motion
 	through.Must("admin", http.MethodPost, "/motions", m, &motion)
 	c.ordered(m.Act, func() error {

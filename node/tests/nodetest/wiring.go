@@ -102,7 +102,6 @@ func (c *Cluster) Silence(code string) { c.isolate(code, memnet.Silent) }
 func (c *Cluster) Heal(code string) { c.isolate(code, memnet.Up) }
 
 func (c *Cluster) isolate(code string, s memnet.State) {
-	c.harms("cut a line")
 	c.lineMu.Lock()
 	defer c.lineMu.Unlock()
 	for _, other := range c.others(code) {
@@ -124,7 +123,6 @@ func (c *Cluster) CutOneWay(from, to string) { c.wiring.set(from, to, memnet.Dow
 
 // Shut drops what others dial to a balai, as a router does that stops forwarding. Heal ends that.
 func (c *Cluster) Shut(code string) {
-	c.harms("cut a line")
 	for _, b := range c.others(code) {
 		c.wiring.set(b.Code, code, memnet.Silent)
 	}

@@ -16,7 +16,7 @@ func (r *run) checkMornings() {
 		}
 		for _, row := range day.Rows {
 			inRows += row.Count
-			if first := row.Tasks[0]; !first.AtRisk && !first.IsDanger() {
+			if first := row.Tasks[0]; !first.AtRisk && !tasklist.IsDanger(first) {
 				ordinary++
 			}
 		}

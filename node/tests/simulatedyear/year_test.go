@@ -73,6 +73,8 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 				r.checkCareless(b)
 			}
 		}
+		r.checkNationalYear()
+		r.checkAnswers(seed)
 		r.cluster.Check()
 		if os.Getenv("YEAR_SEEDS") != "" {
 			r.checkMerger(r.year.Balai[0], r.year.Balai[1])

@@ -11,34 +11,36 @@ import (
 	"golang.org/x/net/html"
 
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/tests/nodetest/dom"
 	"serasi/node/tests/nodetest/virtual"
+	"serasi/node/tests/tasktest"
 )
 
 // tasksOf returns the tasks of a kind that wait for a user, and those that are due later.
-func (u *user) tasksOf(kind string) ([]tasklist.TaskItem, error) {
-	var list struct{ Items, News []tasklist.TaskItem }
+func (u *user) tasksOf(kind string) ([]todo.TaskItem, error) {
+	var list struct{ Items, News []todo.TaskItem }
 	if derived, isDue := strings.CutPrefix(kind, tasklist.IsDue+" "); isDue {
 		var later struct{ Items []care.Due }
 		_, err := u.call("GET", "/tasks?limit=100&kind="+derived, "", "", &later)
 		for _, d := range later.Items {
-			list.Items = append(list.Items, tasklist.TaskItem{Kind: kind, Case: d.Case, Key: tasklist.KeyOfDue(d)})
+			list.Items = append(list.Items, todo.TaskItem{Kind: kind, Case: d.Case, Key: tasklist.KeyOfDue(d)})
 		}
 		return list.Items, err
 	}
 	path := "/errands"
-	if tasklist.KindOf(kind).Harm == tasklist.HarmNone && !strings.HasPrefix(kind, tasklist.ToKnow) {
+	if tasktest.KindOf(kind).Harm == todo.HarmNone && !strings.HasPrefix(kind, tasklist.ToKnow) {
 		path = "/day"
 	} else if kind != tasklist.ToClass { // the list folds those into one
 		path += "?kind=" + url.QueryEscape(kind)
 	}
 	_, err := u.call("GET", path, "", "", &list)
-	return slices.DeleteFunc(append(list.Items, list.News...), func(e tasklist.TaskItem) bool { return e.Kind != kind }), err
+	return slices.DeleteFunc(append(list.Items, list.News...), func(e todo.TaskItem) bool { return e.Kind != kind }), err
 }
 
 // isOfStory tells the task of this round from those that earlier rounds have left.
-func (w *world) isOfStory(e tasklist.TaskItem) bool {
+func (w *world) isOfStory(e todo.TaskItem) bool {
 	about := string(e.Case) + string(e.Handoff)
 	for _, value := range w.vars {
 		if len(value) == 32 && strings.Contains(about, value) {
@@ -49,7 +51,7 @@ func (w *world) isOfStory(e tasklist.TaskItem) bool {
 }
 
 func (w *world) doTask(u *user, kind string, answers []string) error {
-	var task tasklist.TaskItem
+	var task todo.TaskItem
 	err := eventually(func() error {
 		list, err := u.tasksOf(kind)
 		i := slices.IndexFunc(list, w.isOfStory)
@@ -67,7 +69,7 @@ func (w *world) doTask(u *user, kind string, answers []string) error {
 		return err
 	}
 	origin := u.at.RequestURI()
-	if tasklist.KindOf(kind).LeadsOn && !task.Acknowledge {
+	if tasktest.KindOf(kind).LeadsOn && !task.Acknowledge {
 		origin = ""
 	} else if strings.Contains(dom.Attr(button, "href"), "kelompok%3D") {
 		origin = afterTask + task.Key
@@ -82,14 +84,14 @@ func (w *world) doTask(u *user, kind string, answers []string) error {
 		virtual.Sleep(3 * time.Second) // it must stay away when the ledger has the step
 	}
 	left, err := u.tasksOf(kind)
-	if slices.ContainsFunc(left, func(e tasklist.TaskItem) bool { return e.Key == task.Key }) {
+	if slices.ContainsFunc(left, func(e todo.TaskItem) bool { return e.Key == task.Key }) {
 		return u.explain(errors.New("it still waits"))
 	}
 	return err
 }
 
 // findButton looks on Hari ini and its further pages. In one situation it prefers the first page of the case.
-func (w *world) findButton(u *user, task tasklist.TaskItem) (*html.Node, error) {
+func (w *world) findButton(u *user, task todo.TaskItem) (*html.Node, error) {
 	if w.situation == returning && task.Case != "" && u.get("/kasus/"+string(task.Case)) == nil && u.buttonOf(task) != nil {
 		return u.buttonOf(task), nil
 	}
@@ -114,13 +116,13 @@ func (w *world) findButton(u *user, task tasklist.TaskItem) (*html.Node, error) 
 	return nil, fmt.Errorf("no row has a button for %s", task.Form)
 }
 
-func (u *user) buttonOf(task tasklist.TaskItem) *html.Node {
+func (u *user) buttonOf(task todo.TaskItem) *html.Node {
 	for _, n := range dom.Elements(u.page, "a", "button") {
 		href, sent := dom.Attr(n, "href"), dom.Values(dom.Ancestor(n, "form"))
 		switch {
 		case n.Data == "a" && !dom.HasClass(n, "button"):
 		case strings.Contains(href, "tugas="+task.Key), sent.Get("key") == task.Key,
-			tasklist.KindOf(task.Kind).LeadsOn && href == task.Form,
+			tasktest.KindOf(task.Kind).LeadsOn && href == task.Form,
 			task.Version != 0 && strings.HasPrefix(sent.Get("kasus"), string(task.Case)): // it assigns the proposed worker
 			return n
 		}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
-	"serasi/node/office/tasklist"
+	"serasi/node/referrals/directory"
 	"serasi/node/tests/nodetest/virtual"
 )
 
@@ -19,7 +19,7 @@ func TestAPageThatOnlyReadsOpensOnAFullDisk(t *testing.T) {
 			`head@MGL: GET /inquiries -> inquiry=items.0.id`,
 			`head@MGL: PUT /inquiries/$inquiry/answer {"answer":"no","text":"Asrama direnovasi"}`,
 			`worker: POST /letters {"kind":"report","case":"$case"} -> letter=letter.id`)
-		j.wantTasks("worker", tasklist.AnsweredAround, 1)
+		j.wantTasks("worker", directory.AnsweredAround, 1)
 		j.referAgain(pairsOf("to=MGL kind=referral reason=perlu+terapi wanted=terapi"))
 		j.must(`worker: PUT /cases/$case/allergies@1 {"to":"Penisilin, Sulfa"}`,
 			`head: POST /cases/$case/referrals {"to":"MGL","reason":"perlu kursi roda","wanted":"kursi roda"} -> handoff=id`,

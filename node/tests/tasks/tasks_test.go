@@ -16,6 +16,7 @@ import (
 	"serasi/node/office/tasklist"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/tests/nodetest/wait"
+	"serasi/node/tests/tasktest"
 	"serasi/testdata/long"
 	"serasi/testdata/sourcefiles"
 )
@@ -143,7 +144,7 @@ func TestEveryKindOfTaskHasAStory(t *testing.T) {
 			played = append(played, m[1])
 		}
 	}
-	for _, name := range tasklist.Kinds() {
+	for _, name := range tasktest.Kinds() {
 		if !slices.ContainsFunc(played, func(kind string) bool { return covers(name, kind) }) {
 			t.Errorf("no story in node/tests/tasks/testdata has the step \"task %s\"", name)
 		}
@@ -160,7 +161,7 @@ func TestEveryKindOfTaskIsRegistered(t *testing.T) {
 	}
 	notKinds := []string{"secret", tasklist.ToReview} // a label, and a released name that nothing raises
 	for _, kind := range kinds {
-		registered := slices.ContainsFunc(tasklist.Kinds(), func(name string) bool { return covers(name, kind) || covers(kind, name) })
+		registered := slices.ContainsFunc(tasktest.Kinds(), func(name string) bool { return covers(name, kind) || covers(kind, name) })
 		if !registered && !slices.Contains(notKinds, kind) {
 			t.Errorf("the kind %q is missing from node/office/tasklist/kinds.go", kind)
 		}
@@ -174,7 +175,7 @@ func TestEveryKindOfTaskHasWords(t *testing.T) {
 		for _, name := range sourcefiles.Matching(t, "../../web/i18n/catalogue/*."+lang+".json") {
 			catalogue.WriteString(readFile(t, name))
 		}
-		for _, kind := range tasklist.Kinds() {
+		for _, kind := range tasktest.Kinds() {
 			key := `"errand.` + kind
 			if !strings.HasSuffix(kind, " ") { // else it stands for all kinds that begin with it
 				key += `":`

@@ -30,6 +30,7 @@ import (
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/programme"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 var CounterClerk = Actor(0xa4, "Loket", domain.FrontDesk)
@@ -172,8 +173,8 @@ func (r *Services) openCases() {
 		Zone:            WIB,
 	})
 	r.OK(err)
-	r.TaskIndex = tasklist.Over(r.Cases)
-	r.Store.Wrote = r.TaskIndex.Wrote
+	r.TaskIndex = tasktest.IndexOver(r.Cases)
+	r.Store.KeepHistory()
 }
 
 func (r *Services) openLetters() {
@@ -277,11 +278,6 @@ func (r *Services) newWorkshop() *workshop.Service {
 		Courier: post,
 	})
 	r.OK(err)
-	others := r.Store.Wrote
-	r.Store.Wrote = func(t table.Name, owner, id string) {
-		others(t, owner, id)
-		s.Wrote(t, owner, id)
-	}
 	r.Directory.AddSource(s.Describe)
 	return s
 }

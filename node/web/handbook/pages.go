@@ -124,6 +124,8 @@ var tasksOfPages = map[string]string{
 
 	"/laporan":               "menutup-bulan",
 	"/nasional":              "nasional",
+	"/tanya-balai":           "tanya-balai",
+	"/arus":                  "tanya-balai",
 	"/pengaturan":            "menyiapkan-balai",
 	"/direktori/nama":        "menyiapkan-balai",
 	"/direktori/balai":       "menyiapkan-balai",

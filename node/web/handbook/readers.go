@@ -29,7 +29,7 @@ var Readers = []Reader{
 		Name:  "kepala",
 		First: strings.Fields("memimpin menjawab-rujukan menandatangani menutup-bulan menyiapkan-balai"),
 		Later: strings.Fields("bahaya kasus-rahasia serah-terima kotak-masuk hari-libur edaran mengatur-loket akun aplikasi-mitra kabar-otomatis " +
-			"daftar-kasus banyak-kasus kelompok jaga usulan nasional hak-data diteruskan bukti-tanggung-jawab " +
+			"daftar-kasus banyak-kasus kelompok jaga usulan nasional tanya-balai hak-data diteruskan bukti-tanggung-jawab " +
 			"masa-berlaku menyusun-formulir menggabungkan-balai mulai gangguan"),
 		roles: []domain.Role{domain.Head, domain.Supervisor},
 	},
@@ -56,7 +56,7 @@ var Readers = []Reader{
 	{
 		Name:  "kantor",
 		First: strings.Fields("mulai"),
-		Later: strings.Fields("menandatangani hak-data diteruskan akun nasional gangguan"),
+		Later: strings.Fields("menandatangani hak-data diteruskan akun nasional tanya-balai gangguan"),
 		roles: []domain.Role{staffing.Secretariat, domain.DPO, domain.Auditor, domain.AdminIT, staffing.Watcher, staffing.Ministry},
 	},
 	Partner,

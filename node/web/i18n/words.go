@@ -9,7 +9,6 @@ import (
 	"context"
 	"net/http"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/nicksnyder/go-i18n/v2/i18n"
@@ -17,6 +16,7 @@ import (
 	"golang.org/x/text/message"
 
 	"serasi/node/domain"
+	"serasi/node/domain/concurrent"
 )
 
 // A Book is the words of one language as one balai writes them.
@@ -27,7 +27,7 @@ type Book struct {
 	all   *lazyCatalogue
 	texts *i18n.Localizer
 	print *message.Printer
-	fixed sync.Map // id to text, for texts without placeholders
+	fixed concurrent.Map // id to text, for texts without placeholders
 }
 
 // Books are the books of a balai, one a language.
@@ -49,7 +49,8 @@ func OpenWithUnit(zone *time.Location, unit string) (Books, error) {
 	books := Books{}
 	for l, tag := range tags {
 		books[l] = &Book{
-			Lang: l, Zone: zone, unit: unit, all: all,
+			fixed: concurrent.NewMap(),
+			Lang:  l, Zone: zone, unit: unit, all: all,
 			texts: i18n.NewLocalizer(all.bundle, tag.String()), print: message.NewPrinter(tag),
 		}
 	}

@@ -19,12 +19,12 @@ import (
 // With names, Read takes only those fields. Give names whenever T has a field that
 // the page does not offer and the use case does not overwrite: a browser can send any.
 func Read[T any](f *Form, names ...string) (record T) {
-	f.read("", reflect.ValueOf(&record).Elem(), names)
+	readFields(f, "", reflect.ValueOf(&record).Elem(), names)
 	return record
 }
 
 // Fill is the reverse of Read. Like Set, it leaves alone what the form already has.
-func Fill(f *Form, record any, names ...string) { f.fill("", reflect.ValueOf(record), names) }
+func Fill(f *Form, record any, names ...string) { fillFields(f, "", reflect.ValueOf(record), names) }
 
 // eachField calls do for the named fields of a record, or for all if there are no names.
 func eachField(prefix string, record reflect.Value, names []string, do func(string, reflect.Value)) {
@@ -40,7 +40,7 @@ func isListOf(kind reflect.Kind, field reflect.Value) bool {
 	return field.Kind() == reflect.Slice && field.Type().Elem().Kind() == kind
 }
 
-func (f *Form) read(prefix string, record reflect.Value, names []string) {
+func readFields(f *Form, prefix string, record reflect.Value, names []string) {
 	eachField(prefix, record, names, func(name string, field reflect.Value) {
 		switch {
 		case field.Type() == reflect.TypeFor[domain.Day]():
@@ -56,7 +56,7 @@ func (f *Form) read(prefix string, record reflect.Value, names []string) {
 		case isListOf(reflect.Struct, field):
 			for i := range maxRows {
 				row := reflect.New(field.Type().Elem()).Elem()
-				if f.read(name+"."+strconv.Itoa(i)+".", row, nil); !row.IsZero() {
+				if readFields(f, name+"."+strconv.Itoa(i)+".", row, nil); !row.IsZero() {
 					field.Set(reflect.Append(field, row))
 				}
 			}
@@ -67,7 +67,7 @@ func (f *Form) read(prefix string, record reflect.Value, names []string) {
 // maxRows is more than a use case accepts, so that it refuses a list that is too long.
 const maxRows = 2 * domain.MaxCodes
 
-func (f *Form) fill(prefix string, record reflect.Value, names []string) {
+func fillFields(f *Form, prefix string, record reflect.Value, names []string) {
 	eachField(prefix, record, names, func(name string, field reflect.Value) {
 		switch {
 		case field.Type() == reflect.TypeFor[domain.Day]():
@@ -82,7 +82,7 @@ func (f *Form) fill(prefix string, record reflect.Value, names []string) {
 			}
 		case isListOf(reflect.Struct, field):
 			for i := range field.Len() {
-				f.fill(name+"."+strconv.Itoa(i)+".", field.Index(i), nil)
+				fillFields(f, name+"."+strconv.Itoa(i)+".", field.Index(i), nil)
 			}
 		}
 	})

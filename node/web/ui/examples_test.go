@@ -274,6 +274,10 @@ func pictureExamples() []example {
 				{At: image.Pt(200, 110), Label: "Magelang", State: ui.ServerResting},
 				{At: image.Pt(300, 100), Label: "Gowa", State: ui.ServerMissing},
 			})), ui.Hint("Gowa tidak menjawab.")),
+			ui.FlowMap("Dua jalur", "Makin tebal, makin banyak.", island, []ui.Server{
+				{At: image.Pt(120, 85), Label: "Bekasi", State: ui.ServerAnswering},
+				{At: image.Pt(300, 100), Label: "Gowa", State: ui.ServerAnswering},
+			}, []ui.Flow{{From: "Bekasi", To: "Gowa", Size: 12}, {From: "Gowa", To: "Bekasi", Size: 3}}),
 		),
 		show("The whole country",
 			ui.CountryMap("Sumatra 802", "Pulau rekaan", island, []ui.Blob{{At: image.Pt(120, 85), NameAt: image.Pt(220, 90), Name: "Sumatra", Value: 802}},

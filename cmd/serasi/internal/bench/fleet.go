@@ -39,6 +39,7 @@ type Fleet struct {
 	Seats    int           // voters at most
 	founding time.Duration // from the first node's charter to the last one's approval
 	news     func(finding) // called with each figure as soon as it is measured
+	warn     func(error)   // called if a figure cannot be measured here
 }
 
 // note collects figures and prints them at once: the rest may take long.
@@ -105,10 +106,15 @@ func (a Commands) withSeats(
 func (a Commands) newFleet(dir, profile string) *Fleet {
 	quiet := *a.App
 	quiet.Stderr = io.Discard
-	return &Fleet{
+	f := &Fleet{
 		Cluster: &demo.Cluster{App: &quiet, Dir: dir, Profile: profile, Processes: map[string]*demo.Process{}},
 		news:    func(n finding) { a.Tell("%s: %.2f %s", n.Name, n.N, n.Unit) },
+		warn:    func(err error) { a.Tell("%v", err) },
 	}
+	if a.program != "" {
+		f.UseProgram(func(string) string { return a.program })
+	}
+	return f
 }
 
 func fleetCode(i int) string { return fmt.Sprintf("N%02d", i+1) }

@@ -33,6 +33,7 @@ type transferRun struct {
 func (a Commands) benchTransfer() *cobra.Command {
 	var in string
 	var steps stepsRun
+	var many manyPlan
 	r := transferRun{line: faultproxy.Poor{Whole: time.Hour}} // it is never cut
 	cmd := &cobra.Command{
 		Use: "transfer",
@@ -50,13 +51,21 @@ func (a Commands) benchTransfer() *cobra.Command {
 	cmd.Flags().IntVar(&steps.transfers, "steps", 0, a.T("hanya ukur tiga langkah dari sekian pemindahan kecil, di lima server inti",
 		"only time the three steps of so many small transfers, among five voters"))
 	cmd.Flags().StringVar(&steps.beside, "beside", "",
-		a.T("berkas program serasi lain, untuk --steps", "file of another serasi program, for --steps"))
+		a.T("berkas program serasi lain, untuk --steps atau --people", "file of another serasi program, for --steps or --people"))
+	a.addManyFlags(cmd, &many)
 	return a.benchFleet(cmd, &in, func(ctx context.Context) (_ []finding, err error) {
 		r.line, err = a.checkLine(r.line)
 		err = cmp.Or(err, a.checkProfile(r.profile), exit.CheckRange("--days", r.days, 1, 10_000),
 			exit.CheckRange("--photos", r.photos, 1, 10_000), exit.CheckRange("--photo-kb", r.photoKB, 1, 25_000))
 		if err != nil {
 			return nil, err
+		}
+		if many.people != 0 {
+			many.profile, many.beside = r.profile, steps.beside
+			if cmd.Flags().Changed("kbit") || cmd.Flags().Changed("delay") {
+				many.line = &r.line
+			}
+			return a.measureMany(ctx, in, many)
 		}
 		if steps.transfers != 0 || steps.beside != "" {
 			steps.line, steps.profile = r.line, r.profile

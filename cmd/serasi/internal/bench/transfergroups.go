@@ -70,28 +70,35 @@ func (r *transferRun) openPeople(ctx context.Context, balai string, ages ...int)
 	return ids, nil
 }
 
+func groupOffer(cases []string, to string) client.OfferGroupInput {
+	return client.OfferGroupInput{
+		Kind: "transfer", Cases: cases, To: to, Residential: true,
+		Reason: "pengukuran", Wanted: "rehabilitasi", Basis: "vital interest", BasisWhy: "darurat",
+	}
+}
+
+var (
+	escortForm   = map[string]string{"handedBy": "pengantar"}
+	handoverForm = map[string]string{
+		"time": "09.00", "place": "aula", "handedBy": "pengantar", "receivedBy": "penerima", "condition": "baik", "belongings": "tas",
+	}
+)
+
 // moveTogether returns the cases as the destination has them, in the same order.
 func (r *transferRun) moveTogether(ctx context.Context, from, to string, cases []string) (there []string, _ error) {
 	sender, receiver := r.As(from, demo.Head), r.As(to, demo.Head)
-	offered, err := sender.OfferGroup(ctx, client.OfferGroupInput{
-		Kind: "transfer", Cases: cases, To: to, Residential: true,
-		Reason: "pengukuran", Wanted: "rehabilitasi", Basis: "vital interest", BasisWhy: "darurat",
-	})
+	offered, err := sender.OfferGroup(ctx, groupOffer(cases, to))
 	if err != nil {
 		return nil, err
 	}
-	escort := map[string]string{"handedBy": "pengantar"}
-	handover := map[string]string{
-		"time": "09.00", "place": "aula", "handedBy": "pengantar", "receivedBy": "penerima", "condition": "baik", "belongings": "tas",
-	}
 	for _, next := range []struct {
 		at, stage string
-		call      func(context.Context, string, client.GroupStep) (client.HandoffGroup, error)
+		call      groupCall
 		form      map[string]string
 	}{
 		{to, "offered", receiver.AnswerGroup, nil},
-		{from, "accepted", sender.DepartGroup, escort},
-		{to, "departed", receiver.ReceiveGroup, handover},
+		{from, "accepted", sender.DepartGroup, escortForm},
+		{to, "departed", receiver.ReceiveGroup, handoverForm},
 	} {
 		step := client.GroupStep{All: client.Said{Form: next.form}}
 		for _, h := range offered.Handoffs {

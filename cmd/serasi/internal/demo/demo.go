@@ -112,18 +112,19 @@ func (a Commands) Run(ctx context.Context, w Options) error {
 		return exit.Usagef("--dir", "%v", err)
 	}
 	d := &Cluster{
-		App:       a.App,
-		Dir:       dir,
-		typed:     w.Dir,
-		began:     time.Now(),
-		Port:      w.port,
-		program:   w.Program,
-		day:       w.Day,
-		withYear:  w.Year,
-		isDemo:    true,
-		isBrief:   !w.Once,
-		Env:       relaxedGC(),
-		Processes: map[string]*Process{},
+		App:        a.App,
+		Dir:        dir,
+		typed:      w.Dir,
+		began:      time.Now(),
+		Port:       w.port,
+		program:    w.Program,
+		day:        w.Day,
+		withYear:   w.Year,
+		isDemo:     true,
+		isBrief:    !w.Once,
+		Env:        relaxedGC(),
+		TimerSlack: 4 * time.Millisecond, // an idle node spends most of its processor time on waking
+		Processes:  map[string]*Process{},
 	}
 	if w.Program == nil {
 		d.slowAfter = slowAnswer

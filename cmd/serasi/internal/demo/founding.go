@@ -75,6 +75,9 @@ func (d *Cluster) firstStart(ctx context.Context) (err error) {
 	if err := d.playTogether(ctx); err != nil {
 		return err
 	}
+	if err := d.askAllBalai(ctx, officers[:2]); err != nil {
+		return err
+	}
 	return d.confirmTestMessages(ctx)
 }
 

@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // endedAtIntake are the endings of a case whose person was never taken into care.
@@ -47,7 +45,7 @@ func (v Visit) Replacements(tx domain.Tx) ([]domain.Case, error) {
 func (v Visit) FellDue(tx domain.Tx, balai domain.BalaiCode) (bool, error) {
 	cases, err := v.Replacements(tx)
 	for _, other := range cases {
-		steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, other.ID)
+		steps, err := domain.StepsTable.Rows(tx, other.ID)
 		if err != nil {
 			return false, err
 		}

@@ -12,8 +12,8 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/report"
-	"serasi/node/office/tasklist"
 	"serasi/node/tests/featuretest"
+	"serasi/node/tests/tasktest"
 )
 
 var (
@@ -43,7 +43,8 @@ type balai struct {
 func newBalai(t *testing.T) *balai {
 	b := &balai{t: t, now: time.Date(2027, 1, 10, 5, 0, 0, 0, time.UTC)}
 	b.Balai = featuretest.New(t, "SRK", func() time.Time { return b.now })
-	b.Store.Wrote = tasklist.Over(b.Cases).Wrote
+	b.Store.KeepHistory()
+	tasktest.IndexOver(b.Cases)
 	noSheets := func(io.Writer, string, []report.Worksheet) error { return nil }
 	b.reports = must(report.New(report.Config{Base: b.Base, Spread: noSheets, Calendar: caseload.CalendarOf}))
 	must(0, b.Store.Update(t.Context(), func(tx domain.Tx) error {

@@ -7,8 +7,6 @@ import (
 
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -52,7 +50,7 @@ func (fs *Service) Fill(ctx context.Context, by domain.Actor, id domain.CaseID, 
 }
 
 func (fs *Service) addAnswers(f File, by domain.Actor, sheet forms.FormInstance, form forms.Classified, in Filling) error {
-	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
+	all, err := forms.FormAnswersTable.Rows(f.Tx(), f.Case().ID)
 	if err != nil {
 		return err
 	}

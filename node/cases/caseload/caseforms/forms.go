@@ -8,7 +8,6 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -112,7 +111,7 @@ func (fs *Service) Preview(ctx context.Context, by domain.Actor, form forms.Form
 
 // numberForm gives a form without a version the next one, and refuses any other than that.
 func numberForm(tx domain.Tx, form *forms.Form) error {
-	own, err := stored.Rows[forms.Form](tx, table.Forms, domain.NodeOwner)
+	own, err := forms.FormsTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return err
 	}
@@ -166,7 +165,7 @@ func (fs *Service) offered(all []forms.Form) []forms.Card {
 
 // SheetCards returns the sheets of a case without their answers, newest first.
 func SheetCards(tx domain.Tx, id domain.CaseID) ([]forms.InstanceCard, error) {
-	list, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
+	list, err := forms.FormSheetsTable.Rows(tx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -226,7 +225,7 @@ func (fs *Service) Begin(ctx context.Context, by domain.Actor, id domain.CaseID,
 // LastSheet is the newest sheet of the case under a code; its ID is empty if there is none.
 func LastSheet(tx domain.Tx, id domain.CaseID, code string) (forms.FormInstance, error) {
 	var last forms.FormInstance
-	list, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
+	list, err := forms.FormSheetsTable.Rows(tx, id)
 	for _, s := range list {
 		if c, _, _, _ := s.Form.Split(); c == code && (last.ID == "" || forms.CompareInstances(s, last) < 0) {
 			last = s
@@ -247,7 +246,7 @@ func BeginSheet(f File, form forms.Form, last forms.FormInstance) (forms.FormIns
 		After:   last.ID,
 		Handoff: f.OutgoingTransfer(),
 	}
-	if err := f.Put(table.FormSheets, string(s.ID), s); err != nil {
+	if err := casewrite.Put(f, forms.FormSheetsTable, string(s.ID), s); err != nil {
 		return s, err
 	}
 	if last.ID != "" {
@@ -262,7 +261,7 @@ func BeginSheet(f File, form forms.Form, last forms.FormInstance) (forms.FormIns
 func carryOver(f File, form forms.Form, s, last forms.FormInstance) error {
 	answers, err := carriedAnswers(f, form, s, last)
 	for _, a := range answers {
-		if err := f.Put(table.FormAnswers, a.RowID(), a); err != nil {
+		if err := casewrite.Put(f, forms.FormAnswersTable, a.RowID(), a); err != nil {
 			return err
 		}
 	}
@@ -270,7 +269,7 @@ func carryOver(f File, form forms.Form, s, last forms.FormInstance) error {
 }
 
 func carriedAnswers(f File, form forms.Form, s, last forms.FormInstance) (carried []forms.SavedSection, err error) {
-	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
+	all, err := forms.FormAnswersTable.Rows(f.Tx(), f.Case().ID)
 	if err != nil {
 		return nil, err
 	}

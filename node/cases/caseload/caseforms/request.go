@@ -11,7 +11,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/platform/access"
 )
@@ -127,7 +126,7 @@ func (fs *Service) letIn(f File, by domain.Actor, s forms.FormInstance, form for
 	section, _ := form.Section(r.Section)
 	answer, err1 := latestAnswer(f.Tx(), s, r.Section)
 	u, err2 := casewrite.AccountOf(f.Tx(), r.To)
-	grants, err3 := stored.Rows[access.Grant](f.Tx(), table.Grants, domain.NodeOwner)
+	grants, err3 := access.GrantsTable.Rows(f.Tx(), domain.NodeOwner)
 	_, _, refusal := fs.openSection(f.Tx(), by, *f.Case(), form, section, answer)
 	if err := cmp.Or(err1, err2, err3, refusal); err != nil {
 		return "", err
@@ -154,19 +153,19 @@ func (fs *Service) letIn(f File, by domain.Actor, s forms.FormInstance, form for
 }
 
 func latestAnswer(tx domain.Tx, s forms.FormInstance, section string) (forms.SavedSection, error) {
-	all, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, s.Case)
+	all, err := forms.FormAnswersTable.Rows(tx, s.Case)
 	return forms.Latest(all, s.ID)[section], err
 }
 
 // RequestsOf returns the requests of a case, oldest first.
 func RequestsOf(tx domain.Tx, id domain.CaseID) ([]forms.Request, error) {
-	all, err := stored.Rows[forms.Request](tx, table.SectionRequests, id)
+	all, err := forms.SectionRequestsTable.Rows(tx, id)
 	slices.SortStableFunc(all, func(a, b forms.Request) int { return a.At.Compare(b.At) })
 	return all, err
 }
 
 func putRequest(f File, r forms.Request) error {
-	return f.Put(table.SectionRequests, string(r.ID), r)
+	return casewrite.Put(f, forms.SectionRequestsTable, string(r.ID), r)
 }
 
 // EndRequests ends the open requests that are picked. A guest leaves the team with her last one.
@@ -198,7 +197,7 @@ var errNoRequest = domain.NotFound.Because("nobody is asked for such a section a
 // The error is NotFound or Forbidden.
 func (fs *Service) WithdrawRequest(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) error {
 	return fs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f File) error {
-		if found, err := f.Tx().Get(table.SectionRequests, string(id), string(request), new(forms.Request)); !found {
+		if found, err := forms.SectionRequestsTable.Get(f.Tx(), id, request, new(forms.Request)); !found {
 			return cmp.Or(err, errNoRequest)
 		}
 		return EndRequests(f, func(r forms.Request) bool { return r.ID == request }, forms.RequestWithdrawn, "")
@@ -216,7 +215,7 @@ type asked struct {
 
 // askedOfHer returns a request that is open, and addressed to by.
 func (fs *Service) askedOfHer(tx domain.Tx, by domain.Actor, c domain.Case, id forms.RequestID) (a asked, err error) {
-	found, err := tx.Get(table.SectionRequests, string(c.ID), string(id), &a.Request)
+	found, err := forms.SectionRequestsTable.Get(tx, c.ID, id, &a.Request)
 	if !found || !a.IsOpen() || a.To != by.User {
 		return a, cmp.Or(err, errNoRequest)
 	}
@@ -323,7 +322,7 @@ func addSignature(f File, s *forms.FormInstance, g forms.Signature) error {
 		return domain.Conflict.Because("this form has no room for another signature")
 	}
 	s.Signatures = append(s.Signatures, g)
-	if err := f.Put(table.FormSheets, string(s.ID), *s); err != nil {
+	if err := casewrite.Put(f, forms.FormSheetsTable, string(s.ID), *s); err != nil {
 		return err
 	}
 	if err := f.NotePlanned(*s); err != nil {

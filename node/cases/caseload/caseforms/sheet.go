@@ -11,7 +11,6 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
 
@@ -39,7 +38,7 @@ func (fs *Service) view(tx domain.Tx, by domain.Actor, c domain.Case, sheet form
 func (fs *Service) viewOf(
 	tx domain.Tx, by domain.Actor, c domain.Case, s forms.FormInstance, form forms.Classified,
 ) (forms.InstanceView, error) {
-	all, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
+	all, err := forms.FormAnswersTable.Rows(tx, c.ID)
 	if err != nil {
 		return forms.InstanceView{}, err
 	}
@@ -188,7 +187,7 @@ func CheckWritable(c domain.Case, s forms.FormInstance) error {
 
 // SheetOf returns a sheet with its form. The error is NotFound if the case has no such sheet.
 func SheetOf(tx domain.Tx, id domain.CaseID, sheet forms.InstanceID) (forms.FormInstance, forms.Classified, error) {
-	s, err := stored.Need[forms.FormInstance](tx, table.FormSheets, id, sheet, domain.NotFound.Because("there is no such form of this case"))
+	s, err := forms.FormSheetsTable.Need(tx, id, sheet, domain.NotFound.Because("there is no such form of this case"))
 	if err != nil {
 		return s, forms.Classified{}, err
 	}
@@ -231,7 +230,7 @@ func (fs *Service) Save(
 func (fs *Service) answer(
 	f File, by domain.Actor, s forms.FormInstance, form forms.Classified, part forms.Section, version uint64, values forms.Values,
 ) (forms.SavedSection, error) {
-	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
+	all, err := forms.FormAnswersTable.Rows(f.Tx(), f.Case().ID)
 	if err != nil {
 		return forms.SavedSection{}, err
 	}
@@ -349,7 +348,7 @@ func checkComplete(f File, s forms.FormInstance, form forms.Classified, sees for
 	if err != nil {
 		return err
 	}
-	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
+	all, err := forms.FormAnswersTable.Rows(f.Tx(), f.Case().ID)
 	if err != nil {
 		return err
 	}

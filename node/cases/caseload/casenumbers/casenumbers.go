@@ -9,11 +9,12 @@ import (
 
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
-// countersID is the row of Settings that holds the counters.
-const countersID = "caseload counters"
+// countersRow is the row of Settings that holds the counters.
+var countersRow = stored.Setting[counters]{ID: "caseload counters"}
 
 // counters are kept in one row, written with the case they count, so that no
 // crash gives a number twice or loses one.
@@ -35,6 +36,8 @@ type registerRow struct {
 	Cancelled string        `json:"cancelled,omitempty"`
 }
 
+var numbersTable = stored.Table[registerRow]{Name: table.Numbers}
+
 // CopyOfRow lets the store keep the counters decoded.
 func (n counters) CopyOfRow() any {
 	return counters{maps.Clone(n.Numbers), maps.Clone(n.Registers), maps.Clone(n.States), n.QuarterlyReviews}
@@ -42,7 +45,7 @@ func (n counters) CopyOfRow() any {
 
 func readCounters(tx domain.Tx) (counters, error) {
 	var n counters
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, countersID, &n); err != nil {
+	if _, err := countersRow.Get(tx, &n); err != nil {
 		return n, fmt.Errorf("read the counters: %w", err)
 	}
 	if n.Numbers == nil {
@@ -52,7 +55,7 @@ func readCounters(tx domain.Tx) (counters, error) {
 }
 
 func (n counters) write(tx domain.Tx) error {
-	return tx.Put(table.Settings, domain.NodeOwner, countersID, n)
+	return countersRow.Put(tx, n)
 }
 
 func registerNumber(year string, n uint64) string { return fmt.Sprintf("%s/%05d", year, n) }
@@ -111,7 +114,7 @@ func (c *Counter) Register(f casewrite.File) error {
 	n.Registers[year]++
 	f.Case().Register = registerNumber(year, n.Registers[year])
 	row := registerRow{Number: f.Case().Register, Case: f.Case().ID, At: f.Now()}
-	return f.Tx().Put(table.Numbers, domain.NodeOwner, row.Number, row)
+	return numbersTable.Put(f.Tx(), domain.NodeOwner, row.Number, row)
 }
 
 // CountStates keeps the count of cases by state; 0 is a case that is new.
@@ -133,7 +136,7 @@ func (c *Counter) CountStates(tx domain.Tx, was, is domain.State) error {
 // Cancel takes a case that is being removed out of the count, and leaves its register number as cancelled.
 func (c *Counter) Cancel(f casewrite.File, reason string) error {
 	row := registerRow{Number: f.Case().Register, At: f.Now(), Cancelled: reason}
-	if err := f.Tx().Put(table.Numbers, domain.NodeOwner, row.Number, row); err != nil {
+	if err := numbersTable.Put(f.Tx(), domain.NodeOwner, row.Number, row); err != nil {
 		return err
 	}
 	n, err := c.load(f.Tx())
@@ -178,7 +181,7 @@ func Skip(tx domain.Tx, now time.Time, zone *time.Location, n uint64, reason str
 	for range n {
 		all.Registers[year]++
 		row := registerRow{Number: registerNumber(year, all.Registers[year]), At: now, Cancelled: reason}
-		if err := tx.Put(table.Numbers, domain.NodeOwner, row.Number, row); err != nil {
+		if err := numbersTable.Put(tx, domain.NodeOwner, row.Number, row); err != nil {
 			return err
 		}
 	}

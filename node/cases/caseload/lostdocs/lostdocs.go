@@ -15,8 +15,6 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // lostDocumentDays is how long the uploader has to bring a document again.
@@ -49,7 +47,7 @@ type Service struct {
 func (s Service) MarkLostDocuments(ctx context.Context, hasBlob func(name string) bool) (lost []LostDocument, err error) {
 	var changed []LostDocument
 	err = s.Store.View(func(tx domain.Tx) error {
-		return stored.All(tx, table.Documents, func(owner, _ string, d domain.Document) error {
+		return domain.DocumentsTable.All(tx, func(owner, _ string, d domain.Document) error {
 			ref, missing := LostDocument{Case: domain.CaseID(owner), ID: d.ID}, !hasBlob(d.Blob)
 			if d.Balai == s.Balai {
 				ref.Uploader = d.By
@@ -75,7 +73,7 @@ func (s Service) MarkLostDocuments(ctx context.Context, hasBlob func(name string
 			return f.Save(true)
 		case d.Sender != "" && f.Case().State != domain.HandedOver:
 			d.Awaited = true
-			return f.Put(table.Documents, string(d.ID), d)
+			return casewrite.Put(f, domain.DocumentsTable, string(d.ID), d)
 		}
 		return markLost(f.Tx(), d, f.Now())
 	})
@@ -190,7 +188,7 @@ func (s Service) eachDocument(tx domain.Tx, refs []LostDocument, do func(casewri
 			return err
 		}
 		var d domain.Document
-		found, err := tx.Get(table.Documents, string(ref.Case), string(ref.ID), &d)
+		found, err := domain.DocumentsTable.Get(tx, ref.Case, ref.ID, &d)
 		if err == nil && found {
 			err = do(f, d)
 		}
@@ -208,7 +206,7 @@ func taskID(f casewrite.File, d domain.Document) care.ID {
 
 // TaskFor returns the task that asks for a lost document.
 func TaskFor(f casewrite.File, d domain.Document) (task care.Record[care.Task], found bool, err error) {
-	found, err = f.Tx().Get(table.Tasks, string(f.Case().ID), string(taskID(f, d)), &task)
+	found, err = care.TasksTable.Get(f.Tx(), f.Case().ID, taskID(f, d), &task)
 	return task, found, err
 }
 
@@ -242,7 +240,7 @@ func Recover(f casewrite.File, d *domain.Document, blob string) error {
 		}
 	}
 	d.Blob, d.Lost, d.Awaited = blob, time.Time{}, false
-	return f.Put(table.Documents, string(d.ID), *d)
+	return casewrite.Put(f, domain.DocumentsTable, string(d.ID), *d)
 }
 
 func markLost(tx domain.Tx, d domain.Document, now time.Time) error {
@@ -250,13 +248,13 @@ func markLost(tx domain.Tx, d domain.Document, now time.Time) error {
 	if !IsLost(d) { // an earlier time is part of the id of its task
 		d.Lost = now
 	}
-	return tx.Put(table.Documents, string(d.Case), string(d.ID), d)
+	return domain.DocumentsTable.Put(tx, d.Case, d.ID, d)
 }
 
 // StopAwaiting ends the wait for the documents of a transfer that did not take place. Their rows stay, so that
 // staff see what is missing if federation officers give the case to this balai after all.
 func StopAwaiting(tx domain.Tx, id domain.CaseID, h domain.HandoffID, now time.Time) error {
-	docs, err := stored.Rows[domain.Document](tx, table.Documents, id)
+	docs, err := domain.DocumentsTable.Rows(tx, id)
 	if err != nil {
 		return err
 	}
@@ -281,7 +279,7 @@ type AbsentDocument struct {
 // Absent lists the documents whose content hasBlob does not find.
 func Absent(ctx context.Context, s domain.Store, hasBlob func(name string) bool) (absent []AbsentDocument, err error) {
 	err = s.View(func(tx domain.Tx) error {
-		return stored.All(tx, table.Documents, func(owner, _ string, d domain.Document) error {
+		return domain.DocumentsTable.All(tx, func(owner, _ string, d domain.Document) error {
 			if !hasBlob(d.Blob) {
 				absent = append(absent, AbsentDocument{Case: domain.CaseID(owner), Blob: d.Blob, Known: LacksContent(d)})
 			}

@@ -218,7 +218,7 @@ func (l *List) FirstWording(id domain.NoteID) domain.NoteID {
 func (l *List) Read(tx stored.Tx, some ...*Outline) ([]domain.Note, error) {
 	notes := make([]domain.Note, len(some))
 	for i, o := range some {
-		n, err := stored.Row[domain.Note](tx, table.Notes, l.of, o.ID)
+		n, err := domain.NotesTable.Row(tx, l.of, o.ID)
 		if err != nil {
 			return nil, err
 		}

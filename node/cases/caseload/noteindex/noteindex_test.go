@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/cases/caseload/noteindex"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 )
@@ -20,7 +19,7 @@ func checkList(t *testing.T, tx domain.Tx) error {
 	if err != nil {
 		return err
 	}
-	want, err := stored.Rows[domain.Note](tx, table.Notes, "c")
+	want, err := domain.NotesTable.Rows(tx, "c")
 	corrected := domain.Corrections(want)
 	isSame := func(o *noteindex.Outline, n domain.Note) bool {
 		return o.ID == n.ID && o.At.Equal(n.At) && list.CorrectedBy(n.ID) == corrected[n.ID]

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -42,24 +43,30 @@ type version struct {
 	Was      *Counted   `json:"was,omitempty"` // nil: there was no such row
 }
 
+var registerHistoryTable = stored.Table[version]{Name: table.RegisterHistory}
+
 // hourOf begins the id of a version. Months begin on the hour, so the first version of each hour is enough.
 func hourOf(t time.Time) string { return t.UTC().Format("2006-01-02T15") }
 
 func read(tx domain.Tx, t table.Name, id string) (*Counted, error) {
 	var row Counted
-	if found, err := tx.Get(t, domain.NodeOwner, id, &row); err != nil || !found {
+	if found, err := stored.As[Counted](t).Get(tx, domain.NodeOwner, id, &row); err != nil || !found {
 		return nil, err
 	}
 	return &row, nil
 }
 
 // Put writes a row of Houses, Partners or Staff, and keeps what reports have counted of it until now.
-func Put(tx domain.Tx, t table.Name, id string, row any, now time.Time) error {
+func Put[T any](tx domain.Tx, t stored.Table[T], id string, row T, now time.Time) error {
+	return keepCounted(tx, t.Name, id, now, func() error { return t.Put(tx, domain.NodeOwner, id, row) })
+}
+
+func keepCounted(tx domain.Tx, t table.Name, id string, now time.Time, write func() error) error {
 	was, err := read(tx, t, id)
 	if err != nil {
 		return err
 	}
-	if err := tx.Put(t, domain.NodeOwner, id, row); err != nil {
+	if err := write(); err != nil {
 		return fmt.Errorf("write to %s: %w", t, err)
 	}
 	is, err := read(tx, t, id)
@@ -67,10 +74,10 @@ func Put(tx domain.Tx, t table.Name, id string, row any, now time.Time) error {
 		return err
 	}
 	key := hourOf(now) + "/" + string(t) + "/" + id
-	if isKept, err := tx.Get(table.RegisterHistory, domain.NodeOwner, key, new(version)); err != nil || isKept {
+	if isKept, err := registerHistoryTable.Get(tx, domain.NodeOwner, key, new(version)); err != nil || isKept {
 		return err
 	}
-	return tx.Put(table.RegisterHistory, domain.NodeOwner, key, version{t, id, now.UTC(), was})
+	return registerHistoryTable.Put(tx, domain.NodeOwner, key, version{t, id, now.UTC(), was})
 }
 
 // Earlier has, by table and id, the rows that have changed since some time. One that did not exist then is nil.
@@ -79,7 +86,7 @@ type Earlier map[table.Name]map[string]*Counted
 // At returns the rows as they were just before then. A change after now was dated by a wrong clock, and is left out.
 func At(tx domain.Tx, then, now time.Time) (Earlier, error) {
 	all := Earlier{}
-	err := tx.Each(table.RegisterHistory, domain.NodeOwner, hourOf(then), func(_ string, decode func(any) error) (bool, error) {
+	err := registerHistoryTable.Scan(tx, domain.NodeOwner, hourOf(then), func(_ string, decode func(*version) error) (bool, error) {
 		var v version
 		if err := decode(&v); err != nil {
 			return false, err

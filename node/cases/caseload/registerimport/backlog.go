@@ -11,8 +11,6 @@ import (
 	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 )
 
@@ -43,7 +41,7 @@ func BacklogDay(f casewrite.File, inDanger bool) domain.Day {
 
 // importStep returns the step with which an import of this balai opened c, and when. The time is zero for any other case.
 func importStep(tx domain.Tx, c domain.Case, here domain.BalaiCode) (timeline.Row, time.Time, error) {
-	rows, err := stored.Rows[timeline.Row](tx, table.Steps, c.ID)
+	rows, err := timeline.StepsTable.Rows(tx, c.ID)
 	step, found := domain.First(rows, func(r timeline.Row) bool {
 		return r.What == domain.WasOpened && r.Balai == here && r.Words == BegunElsewhere
 	})
@@ -51,7 +49,7 @@ func importStep(tx domain.Tx, c domain.Case, here domain.BalaiCode) (timeline.Ro
 		return step, step.Imported.At, err
 	}
 	var own domain.Person // earlier releases kept the time only here
-	_, err = tx.Get(table.Persons, string(c.ID), string(c.Person), &own)
+	_, err = domain.PersonsTable.Get(tx, c.ID, c.Person, &own)
 	return step, own.Created, err
 }
 

@@ -82,7 +82,7 @@ func (s *Service) readKnownFile(tx domain.Tx, c domain.Case) (k knownFile, err e
 	}
 	var texts []string
 	for _, id := range k.person.Cases {
-		notes, err := stored.Rows[domain.Note](tx, table.Notes, id)
+		notes, err := domain.NotesTable.Rows(tx, id)
 		if err != nil {
 			return k, err
 		}
@@ -141,7 +141,7 @@ func (s *Service) News(tx domain.Tx, id domain.CaseID, facts []Fact) ([]Fact, er
 		if err != nil {
 			return nil, err
 		}
-		isAsked, err := tx.Get(table.Tasks, string(episode), casewrite.IDAbout(one, matterOf(news)), new(struct{}))
+		isAsked, err := stored.Has(tx, table.Tasks, episode, casewrite.IDAbout(one, matterOf(news)))
 		if err != nil || isAsked {
 			return nil, err
 		}
@@ -221,7 +221,7 @@ func noteNews(f File, news []Fact) error {
 	if f.Case().State == domain.OnOffer || f.Case().State == domain.Arriving {
 		n.Addendum, n.Epoch, n.Handoff = true, f.Case().Epoch, f.Case().Handoff
 	}
-	if err := f.Put(table.Notes, string(n.ID), n); err != nil {
+	if err := casewrite.Put(f, domain.NotesTable, string(n.ID), n); err != nil {
 		return err
 	}
 	return f.Save(true)

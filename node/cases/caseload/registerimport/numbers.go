@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/cases/caseload/noteindex"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // formerNumberLead begins the line of an import's note that has the number in the old register. Releases
@@ -18,7 +16,7 @@ func FormerNumberInNote(tx domain.Tx, c domain.Case) (string, error) {
 	if c.FormerNumber != "" || c.State == domain.HandedOver {
 		return "", nil
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	if err != nil {
 		return "", err
 	}

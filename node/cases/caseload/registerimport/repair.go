@@ -6,11 +6,11 @@ import (
 	"maps"
 	"slices"
 
+	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/input/namematch"
 )
 
@@ -170,7 +170,7 @@ func (p *importRepairer) assign(f *earlierCase) error {
 	if f.Case().Lead != "" || f.Case().State != domain.Open {
 		return nil
 	}
-	notes, err := stored.Rows[domain.Note](f.Tx(), table.Notes, f.Case().ID)
+	notes, err := domain.NotesTable.Rows(f.Tx(), f.Case().ID)
 	note, _ := domain.First(notes, func(n domain.Note) bool { return n.Written.Equal(f.opening.Imported.At) })
 	if worker, found := namematch.WorkerInNote(p.leads, note.Text); found {
 		f.Case().Lead, f.Case().Unit = worker.ID, cmp.Or(worker.Unit, f.Case().Unit)
@@ -210,7 +210,7 @@ func (f *earlierCase) countAsServed() error {
 		return err
 	}
 	f.opening.Imported.Backlog = BacklogDay(f, inDanger)
-	if err := f.Put(table.Steps, f.opening.ID, f.opening); err != nil {
+	if err := casewrite.Put(f, timeline.StepsTable, f.opening.ID, f.opening); err != nil {
 		return err
 	}
 	if err := f.Step(step); err != nil {
@@ -235,7 +235,7 @@ func (f *earlierCase) skipIntake() error {
 		if row.What == domain.WasMoved {
 			row.What = domain.WasEdited
 		}
-		if err := f.Put(table.Steps, row.ID, row); err != nil {
+		if err := casewrite.Put(f, timeline.StepsTable, row.ID, row); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,8 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
+	"serasi/node/domain/data/table"
 )
 
 // A Digest stands in for the entries of one case before a day, so that a page need not read years of them. It is
@@ -20,6 +22,8 @@ type Digest struct {
 	Marks  []Marks    `json:"marks,omitempty"`
 	Kept   []Entry    `json:"kept,omitempty"` // the last doses, and the entries of doses that are still open
 }
+
+var DoseDigestsTable = stored.Table[Digest]{Name: table.DoseDigests}
 
 // Marks has one bit for each day of one line at one time of day.
 type Marks struct {

@@ -7,11 +7,10 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // BehindRow is the row of Settings that holds a Behind. Backup peers do not get it, so fetching their copy ends it.
-const BehindRow = "not kept: behind"
+var BehindRow = stored.Setting[Behind]{ID: "not kept: behind"}
 
 // Behind records that backup peers have work which this node lacks.
 type Behind struct {
@@ -40,7 +39,7 @@ func (b Behind) Gap() Gap {
 
 // BehindOf is zero for a node that never was behind.
 func BehindOf(tx stored.Tx) (Behind, error) {
-	return stored.Row[Behind](tx, table.Settings, domain.NodeOwner, BehindRow)
+	return BehindRow.Value(tx)
 }
 
 var errBehind = domain.Conflict.Because(

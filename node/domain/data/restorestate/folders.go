@@ -6,11 +6,10 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // FoldersRow is the row of Settings that lists the former data folders.
-const FoldersRow = "former folders"
+var FoldersRow = stored.Setting[[]Folder]{ID: "former folders"}
 
 // A Folder is what the node remembers of a data folder that a restore has set aside.
 type Folder struct {
@@ -36,7 +35,7 @@ func (f Folder) AwaitsTest() bool { return !f.Gone && f.Tested.IsZero() }
 
 // Folders returns all former folders, also those that are gone.
 func Folders(tx stored.Tx) ([]Folder, error) {
-	return stored.Row[[]Folder](tx, table.Settings, domain.NodeOwner, FoldersRow)
+	return FoldersRow.Value(tx)
 }
 
 // FolderNames names the former folders that are still on this machine. They may hold people who were erased.
@@ -60,7 +59,7 @@ func ChangeFolders(tx domain.Tx, change func([]Folder) []Folder) error {
 	if slices.Equal(was, now) {
 		return nil
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, FoldersRow, now)
+	return FoldersRow.Put(tx, now)
 }
 
 // NoteTestedBackup records that the node no longer depends on its former folders for a copy of its data.

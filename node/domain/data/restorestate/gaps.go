@@ -5,11 +5,10 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // GapsRow is the row of Settings that holds the gaps.
-const GapsRow = "gaps in work"
+var GapsRow = stored.Setting[[]Gap]{ID: "gaps in work"}
 
 const keptGaps = 20
 
@@ -21,7 +20,7 @@ type Gap struct {
 
 // Gaps returns the latest gaps, in the order in which they were found.
 func Gaps(tx stored.Tx) ([]Gap, error) {
-	return stored.Row[[]Gap](tx, table.Settings, domain.NodeOwner, GapsRow)
+	return GapsRow.Value(tx)
 }
 
 // AddGap records a gap.
@@ -31,5 +30,5 @@ func AddGap(tx domain.Tx, gap Gap) error {
 		return err
 	}
 	all = append(all, gap)
-	return tx.Put(table.Settings, domain.NodeOwner, GapsRow, all[max(0, len(all)-keptGaps):])
+	return GapsRow.Put(tx, all[max(0, len(all)-keptGaps):])
 }

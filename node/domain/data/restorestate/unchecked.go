@@ -5,11 +5,10 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // UncheckedRow, followed by the id of a case, is the row of Settings that holds its Unchecked.
-const UncheckedRow = "suspension of case "
+var UncheckedRow = stored.Setting[Unchecked]{ID: "suspension of case "}
 
 // Unchecked marks a case that may have lost its confidentiality, a restriction or a withdrawal, because some of its
 // rows are older than others. The access check treats it as confidential in all groups, except for daily care.
@@ -27,12 +26,12 @@ func (u Unchecked) Closes(written time.Time) bool { return u.IsSet() && !written
 
 // UncheckedOf returns the mark of a case, which is usually not set.
 func UncheckedOf(tx stored.Tx, id domain.CaseID) (Unchecked, error) {
-	return stored.Row[Unchecked](tx, table.Settings, domain.NodeOwner, UncheckedRow+string(id))
+	return UncheckedRow.Of(id).Value(tx)
 }
 
 // AllUnchecked returns all marks. That of an erased case may be among them.
 func AllUnchecked(tx stored.Tx) ([]Unchecked, error) {
-	return stored.WithPrefix[Unchecked](tx, table.Settings, domain.NodeOwner, UncheckedRow)
+	return UncheckedRow.Family(tx)
 }
 
 // MarkUnchecked stores a mark, unless the case has one.
@@ -41,12 +40,12 @@ func MarkUnchecked(tx domain.Tx, u Unchecked) error {
 	if err != nil || earlier.IsSet() {
 		return err
 	}
-	return tx.Put(table.Settings, domain.NodeOwner, UncheckedRow+string(u.Case), u)
+	return UncheckedRow.Of(u.Case).Put(tx, u)
 }
 
 // ClearUnchecked removes the mark of a case.
 func ClearUnchecked(tx domain.Tx, id domain.CaseID) error {
-	return tx.Delete(table.Settings, domain.NodeOwner, UncheckedRow+string(id))
+	return UncheckedRow.Of(id).Delete(tx)
 }
 
 // ErrUnchecked is the refusal of NotUnchecked.

@@ -36,6 +36,8 @@ type SetAsideWork struct {
 	SavedUnder string `json:"savedUnder,omitempty"`
 }
 
+var SetAsideTable = stored.Table[SetAsideWork]{Name: table.SetAside}
+
 // A SavedRow is what the former folder had stored for one entry. That of a dose is its round without the other doses.
 type SavedRow struct {
 	Entry int             `json:"entry"` // its place in SetAsideWork.Entries
@@ -69,7 +71,7 @@ func (w SetAsideWork) CaseHere(tx stored.Tx) (domain.CaseID, error) {
 	if w.Handoff == "" {
 		return w.Case, nil
 	}
-	h, err := stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, w.Handoff)
+	h, err := referral.StoredHandoffsTable.Row(tx, domain.NodeOwner, w.Handoff)
 	return cmp.Or(h.Case, w.Case), err
 }
 
@@ -78,7 +80,7 @@ type CareSetAside map[domain.CaseID]bool
 
 // ReadCareSetAside leaves out the lists that staff have finished.
 func ReadCareSetAside(tx stored.Tx) (CareSetAside, error) {
-	all, err := stored.Rows[SetAsideWork](tx, table.SetAside, domain.NodeOwner)
+	all, err := SetAsideTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}

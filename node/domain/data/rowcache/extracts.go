@@ -5,11 +5,13 @@ import (
 	"sync"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // Extracts keeps a small part E of each row R that the node owns in one table. The zero value is
 // ready, and many goroutines may use it.
+//
+// Its only method has a type parameter. A plain method would be compiled in every package that mentions a struct with such a field.
 type Extracts[R, E any] struct {
 	mu     sync.Mutex // guards the two below
 	moment Moment
@@ -18,14 +20,14 @@ type Extracts[R, E any] struct {
 
 // Select returns the extracts that want accepts, in no order. They are as new as tx or newer, and
 // the caller must not change them. Every call must pass the same t and extract.
-func (x *Extracts[R, E]) Select(tx domain.Tx, t table.Name, extract func(R) *E, want func(*E) bool) (list []*E, err error) {
+func (x *Extracts[R, E]) Select[X domain.Tx](tx X, t stored.ReadOnly[R], extract func(R) *E, want func(*E) bool) (list []*E, err error) {
 	kept := x
 	if MomentOf(tx) == 0 {
 		kept = new(Extracts[R, E])
 	}
 	kept.mu.Lock()
 	defer kept.mu.Unlock()
-	if err := kept.catchUp(tx, t, extract); err != nil {
+	if err := catchUp(kept, tx, t, extract); err != nil {
 		return nil, err
 	}
 	for _, e := range kept.byID {
@@ -37,23 +39,23 @@ func (x *Extracts[R, E]) Select(tx domain.Tx, t table.Name, extract func(R) *E, 
 }
 
 // catchUp keeps nothing if it fails. The caller holds mu.
-func (x *Extracts[R, E]) catchUp(tx domain.Tx, t table.Name, extract func(R) *E) error {
-	if _, err := tx.Last(t, domain.NodeOwner); err != nil { // a Reader refuses what is kept as it would the rows
-		return fmt.Errorf("read %s: %w", t, err)
+func catchUp[R, E any](x *Extracts[R, E], tx domain.Tx, t stored.ReadOnly[R], extract func(R) *E) error {
+	if _, err := tx.Last(t.Name, domain.NodeOwner); err != nil { // a Reader refuses what is kept as it would the rows
+		return fmt.Errorf("read %s: %w", t.Name, err)
 	}
 	if x.moment != 0 && MomentOf(tx) <= x.moment {
 		return nil
 	}
-	if err := x.readWritten(tx, t, extract); err != nil {
+	if err := readWritten(x, tx, t, extract); err != nil {
 		x.moment = 0
-		return fmt.Errorf("read %s: %w", t, err)
+		return fmt.Errorf("read %s: %w", t.Name, err)
 	}
 	return nil
 }
 
-func (x *Extracts[R, E]) readWritten(tx domain.Tx, t table.Name, extract func(R) *E) error {
+func readWritten[R, E any](x *Extracts[R, E], tx domain.Tx, t stored.ReadOnly[R], extract func(R) *E) error {
 	written := map[string]bool{}
-	complete := x.moment.Written(tx, t, func(owner, id string) {
+	complete := x.moment.Written(tx, t.Name, func(owner, id string) {
 		if owner == domain.NodeOwner {
 			written[id] = true
 		}
@@ -61,7 +63,7 @@ func (x *Extracts[R, E]) readWritten(tx domain.Tx, t table.Name, extract func(R)
 	x.moment = MomentOf(tx)
 	if !complete {
 		x.byID = map[string]*E{}
-		return tx.Each(t, domain.NodeOwner, "", func(id string, decode func(any) error) (bool, error) {
+		return t.Scan(tx, domain.NodeOwner, "", func(id string, decode func(*R) error) (bool, error) {
 			var row R
 			err := decode(&row)
 			x.byID[id] = extract(row)
@@ -70,7 +72,7 @@ func (x *Extracts[R, E]) readWritten(tx domain.Tx, t table.Name, extract func(R)
 	}
 	for id := range written {
 		var row R
-		switch found, err := tx.Get(t, domain.NodeOwner, id, &row); {
+		switch found, err := t.Get(tx, domain.NodeOwner, id, &row); {
 		case err != nil:
 			return err
 		case found:

@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // Rows keeps decoded the rows that the node owns in one table, for a list that many ask for often.
@@ -19,11 +18,11 @@ type Rows[R any] struct {
 
 // All returns the rows in the order of their ids, exactly as tx has them. The caller must change
 // neither them nor the list. Every call must pass the same t.
-func (x *Rows[R]) All(tx domain.Tx, t table.Name) ([]*R, error) {
-	if list, exact, err := x.fromMemory(tx, t); err != nil || exact {
+func (x *Rows[R]) All[X domain.Tx](tx X, t stored.ReadOnly[R]) ([]*R, error) {
+	if list, exact, err := fromMemory(x, tx, t); err != nil || exact {
 		return list, err
 	}
-	rows, err := stored.Rows[R](tx, t, domain.NodeOwner)
+	rows, err := t.Rows(tx, domain.NodeOwner)
 	list := make([]*R, len(rows))
 	for i := range rows {
 		list[i] = &rows[i]
@@ -31,22 +30,22 @@ func (x *Rows[R]) All(tx domain.Tx, t table.Name) ([]*R, error) {
 	return list, err
 }
 
-func (x *Rows[R]) fromMemory(tx domain.Tx, t table.Name) (list []*R, exact bool, err error) {
+func fromMemory[R any](x *Rows[R], tx domain.Tx, t stored.ReadOnly[R]) (list []*R, exact bool, err error) {
 	h, ok := tx.(History)
 	if !ok || h.Moment() == 0 {
 		return nil, false, nil
 	}
 	x.kept.mu.Lock()
 	defer x.kept.mu.Unlock()
-	if err := x.kept.catchUp(tx, t, func(row R) *R { return &row }); err != nil {
+	if err := catchUp(&x.kept, tx, t, func(row R) *R { return &row }); err != nil {
 		return nil, false, err
 	}
-	if x.sorted == 0 || x.sorted > x.kept.moment || x.sorted < x.kept.moment && !h.UnchangedSince(t, uint64(x.sorted)) {
+	if x.sorted == 0 || x.sorted > x.kept.moment || x.sorted < x.kept.moment && !h.UnchangedSince(t.Name, uint64(x.sorted)) {
 		x.ordered = make([]*R, 0, len(x.kept.byID))
 		for _, id := range slices.Sorted(maps.Keys(x.kept.byID)) {
 			x.ordered = append(x.ordered, x.kept.byID[id])
 		}
 	}
 	x.sorted = x.kept.moment
-	return x.ordered, x.kept.moment == MomentOf(tx) || h.UnchangedSince(t, h.Moment()), nil
+	return x.ordered, x.kept.moment == MomentOf(tx) || h.UnchangedSince(t.Name, h.Moment()), nil
 }

@@ -1,9 +1,17 @@
-// Package stored reads the rows of a transaction as values of their type. Its errors name the table.
+// Package stored reads and writes the rows of a transaction as values of their type.
+//
+// A package declares a handle for each of its tables beside the row type, so a row of another type does not compile:
+//
+//	var loansTable = stored.Table[Loan]{Name: table.Loans}
+//
+//	loans, err := loansTable.Rows(tx, caseID)
+//
+// The compiler copies a generic body into each package that calls it, once for each row type. So the methods here are
+// short, and those with type parameters of their own are compiled only where they are called.
 package stored
 
 import (
 	"fmt"
-	"strings"
 
 	"serasi/node/domain/data/table"
 )
@@ -15,89 +23,20 @@ type Tx interface {
 	All(t table.Name, f func(owner, id string, decode func(into any) error) (bool, error)) error
 }
 
-// Row returns one row, which is zero if there is none.
-func Row[T any, O, I ~string](tx Tx, t table.Name, owner O, id I) (T, error) {
-	return Need[T](tx, t, owner, id, nil)
+// A PrefixTx is a Tx that wants to know that a scan ends with a prefix, because it notes what is read.
+type PrefixTx interface {
+	// EachWithPrefix is Each from prefix on. The caller stops at the first id that lacks the prefix, and ignores that row.
+	EachWithPrefix(t table.Name, owner, prefix string, f func(id string, decode func(into any) error) (bool, error)) error
 }
 
-// Need returns one row, or missing if there is none.
-func Need[T any, O, I ~string](tx Tx, t table.Name, owner O, id I, missing error) (row T, err error) {
-	found, err := tx.Get(t, string(owner), string(id), &row)
-	if err == nil && !found {
-		return row, missing
-	}
-	return row, reading(t, err)
+// Writer is the writing half of domain.Tx.
+type Writer interface {
+	Put(t table.Name, owner, id string, v any) error
+	Delete(t table.Name, owner, id string) error
 }
 
-// Rows returns all rows of an owner, in the order of their ids.
-func Rows[T any, O ~string](tx Tx, t table.Name, owner O) ([]T, error) {
-	return WithPrefix[T](tx, t, owner, "")
-}
-
-// WithPrefix is Rows for those whose id begins with prefix.
-func WithPrefix[T any, O ~string](tx Tx, t table.Name, owner O, prefix string) (rows []T, err error) {
-	err = Each(tx, t, owner, prefix, func(_ string, row T) error {
-		rows = append(rows, row)
-		return nil
-	})
-	return ZeroOnError(rows, err)
-}
-
-// Each calls f for each row that WithPrefix would return, until f fails.
-func Each[T any, O ~string](tx Tx, t table.Name, owner O, prefix string, f func(id string, row T) error) error {
-	return tx.Each(t, string(owner), prefix, func(id string, decode func(any) error) (bool, error) {
-		if !strings.HasPrefix(id, prefix) {
-			return false, nil
-		}
-		var row T
-		if err := decode(&row); err != nil {
-			return false, reading(t, err)
-		}
-		return true, f(id, row)
-	})
-}
-
-// All calls f for the rows of all owners, in no order, until f fails.
-func All[T any](tx Tx, t table.Name, f func(owner, id string, row T) error) error {
-	return tx.All(t, func(owner, id string, decode func(any) error) (bool, error) {
-		var row T
-		if err := decode(&row); err != nil {
-			return false, reading(t, err)
-		}
-		return true, f(owner, id, row)
-	})
-}
-
-// Where returns the rows of all owners that are wanted, in no order.
-func Where[T any](tx Tx, t table.Name, wanted func(T) bool) (rows []T, err error) {
-	err = All(tx, t, func(_, _ string, row T) error {
-		if wanted(row) {
-			rows = append(rows, row)
-		}
-		return nil
-	})
-	return ZeroOnError(rows, err)
-}
-
-// IDsWhere returns the ids of the node's own rows that are wanted, in order.
-func IDsWhere[T any](tx Tx, t table.Name, wanted func(T) bool) (ids []string, err error) {
-	err = Each(tx, t, "", "", func(id string, row T) error {
-		if wanted(row) {
-			ids = append(ids, id)
-		}
-		return nil
-	})
-	return ZeroOnError(ids, err)
-}
-
-// IDs returns the ids of an owner's rows in order, and decodes none.
-func IDs(tx Tx, t table.Name, owner string) (ids []string, err error) {
-	err = tx.Each(t, owner, "", func(id string, _ func(any) error) (bool, error) {
-		ids = append(ids, id)
-		return true, nil
-	})
-	return ZeroOnError(ids, reading(t, err))
-}
+// nodeOwner is domain.NodeOwner.
+const nodeOwner = ""
 
 // In returns what f reads in the transaction that view gives it.
 func In[T, X any](view func(func(X) error) error, f func(X) (T, error)) (v T, err error) {

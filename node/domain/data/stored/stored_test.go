@@ -12,6 +12,8 @@ import (
 	"serasi/node/domain/domaintest"
 )
 
+var loads = stored.Table[int]{Name: table.RequestLoads}
+
 func TestRowsComeAsTheirType(t *testing.T) {
 	missing, odd := errors.New("missing"), func(n int) bool { return n%2 == 1 }
 	err := new(domaintest.Store).Update(t.Context(), func(tx domain.Tx) (err error) {
@@ -19,13 +21,13 @@ func TestRowsComeAsTheirType(t *testing.T) {
 			err = errors.Join(err, tx.Put(table.RequestLoads, domain.NodeOwner, id, n))
 		}
 		for _, tt := range [][2]string{
-			{fmt.Sprint(stored.Row[int](tx, table.RequestLoads, "", "c")), "3 <nil>"},
-			{fmt.Sprint(stored.Row[int](tx, table.RequestLoads, "", "d")), "0 <nil>"},
-			{fmt.Sprint(stored.Need[int](tx, table.RequestLoads, "", "d", missing)), "0 missing"},
-			{fmt.Sprint(stored.Rows[int](tx, table.RequestLoads, "")), "[0 1 2 3] <nil>"},
-			{fmt.Sprint(stored.WithPrefix[int](tx, table.RequestLoads, "", "b/")), "[1 2] <nil>"},
-			{fmt.Sprint(stored.Where(tx, table.RequestLoads, odd)), "[1 3] <nil>"},
-			{fmt.Sprint(stored.IDsWhere(tx, table.RequestLoads, odd)), "[b/1 c] <nil>"},
+			{fmt.Sprint(loads.Row(tx, "", "c")), "3 <nil>"},
+			{fmt.Sprint(loads.Row(tx, "", "d")), "0 <nil>"},
+			{fmt.Sprint(loads.Need(tx, "", "d", missing)), "0 missing"},
+			{fmt.Sprint(loads.Rows(tx, "")), "[0 1 2 3] <nil>"},
+			{fmt.Sprint(loads.WithPrefix(tx, "", "b/")), "[1 2] <nil>"},
+			{fmt.Sprint(loads.Where(tx, odd)), "[1 3] <nil>"},
+			{fmt.Sprint(loads.IDsWhere(tx, odd)), "[b/1 c] <nil>"},
 			{fmt.Sprint(stored.IDs(tx, table.RequestLoads, "")), "[a b/1 b/2 c] <nil>"},
 		} {
 			if tt[0] != tt[1] {
@@ -33,7 +35,7 @@ func TestRowsComeAsTheirType(t *testing.T) {
 			}
 		}
 		err = errors.Join(err, tx.Put(table.RequestLoads, domain.NodeOwner, "b/3", "no number"))
-		if rows, err := stored.Rows[int](tx, table.RequestLoads, ""); rows != nil || !strings.HasPrefix(fmt.Sprint(err), "read request loads: ") {
+		if rows, err := loads.Rows(tx, ""); rows != nil || !strings.HasPrefix(fmt.Sprint(err), "read request loads: ") {
 			t.Errorf("with a damaged row: %v, %v", rows, err)
 		}
 		return err

@@ -2,6 +2,6 @@ package table
 
 // One action on many cases.
 var (
-	Batches    = ofSomebody("batches", "batch.header", Node, 30, revokesNothing)                 // user/batch
-	BatchItems = ofNobody("batch items", "batch.item", holds(Unnamed), searched, revokesNothing) // batch/position; they go with their batch
+	Batches    = ofSomebody("batches", Node, 30, revokesNothing)                   // user/batch
+	BatchItems = ofNobody("batch items", holds(Unnamed), searched, revokesNothing) // batch/position; they go with their batch
 )

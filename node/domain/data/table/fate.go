@@ -124,6 +124,7 @@ var _ = fates(
 	stay("a question to other balai ends when its case moves",
 		Inquiries, InquiryIndex, HeardInquiries, TracingQuestions, TracingNotices, TracingContacts, TracingMatters, TracingHeard),
 	stay("the successor derives its own from the cases", Handles, Travellers, Portraits, DoseDigests),
+	stay("the successor's head decides what it answers", NationalAnswers),
 	stay("every member has its own copy", Directory, Circulars, CircularFiles, NationalMonths, NationalCounts),
 	stay("they only limit or recognise repeated calls",
 		Replays, RequestLoads, TracingCounts, CourierReceipts, CourierCounts, CourierPeers),

@@ -2,6 +2,6 @@ package table
 
 // The merger of a balai into its successor.
 var _ = settings(
-	Setting{ID: "mergers", Row: "[]merger.record"},
-	Setting{ID: "intake closed", Row: "string"},
+	Setting{ID: "mergers"},
+	Setting{ID: "intake closed"},
 )

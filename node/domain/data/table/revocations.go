@@ -21,7 +21,7 @@ const (
 )
 
 // LostAccess says who has lost access to a case through a change of its lead, its unit or its confidentiality groups.
-var LostAccess = ofCase("lost access", "access.LostAccess", aboutThisBalai, aboutCase, revokes(EndedAccess))
+var LostAccess = ofCase("lost access", aboutThisBalai, aboutCase, revokes(EndedAccess))
 
 // Revokes returns what the rows of t can revoke. It is NoRevocation for a table that is not declared.
 func (t Name) Revokes() Revocation {

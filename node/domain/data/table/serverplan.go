@@ -1,4 +1,4 @@
 package table
 
 // The declared hours and maintenance of the balai's server.
-var _ = settings(Setting{ID: "server plan", Row: "health.ServerPlan"})
+var _ = settings(Setting{ID: "server plan"})

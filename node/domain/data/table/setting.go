@@ -11,7 +11,6 @@ import (
 type Setting struct {
 	ID     string
 	Prefix bool    // ID begins the id of each row of the family
-	Row    string  // its Go types, divided by commas
 	Holds  Content // empty: Nothing
 }
 
@@ -47,8 +46,8 @@ func (t Name) AdmitsRow(owner, id string) error {
 // settings declares rows. It has a result so that a file can call it as "var _ = settings(...)".
 func settings(list ...Setting) struct{} {
 	for _, s := range list {
-		if _, taken := SettingOf(s.ID); taken || s.Row == "" {
-			panic("setting " + s.ID + " is declared twice, or without its type")
+		if _, taken := SettingOf(s.ID); taken {
+			panic("setting " + s.ID + " is declared twice")
 		}
 		s.Holds = cmp.Or(s.Holds, Nothing)
 		declaredSettings[s.ID] = s

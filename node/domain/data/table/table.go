@@ -1,6 +1,7 @@
 // Package table declares the tables of a node's database: who owns their rows, what personal data they hold, how long they
 // are kept, whether they move with a transferred case, and what they revoke. The store refuses any other table,
-// and a node does not start while a declaration asks for something that no room does (see package feature).
+// and a node does not start while a declaration asks for something that no feature does (see package feature).
+// The type of the rows is in the table's handle, which its feature declares with package stored.
 package table
 
 import (
@@ -42,7 +43,6 @@ const (
 // A Table is the declaration of one table.
 type Table struct {
 	Name  Name
-	Row   string // the Go types of its rows, divided by commas
 	Owner Owner
 	Holds Content
 	Days  int    // how long a row is kept after its matter has ended; 0: as long as its key
@@ -129,8 +129,8 @@ func declare(t Table, more ...func(*Table)) Name {
 const travels = ""
 
 // ofCase declares rows under the key of a case. Only who may see the case gets them.
-func ofCase(name Name, row, stays string, more ...func(*Table)) Name {
-	return declare(Table{Name: name, Row: row, Owner: Case, Holds: TheCase, Stays: stays}, more...)
+func ofCase(name Name, stays string, more ...func(*Table)) Name {
+	return declare(Table{Name: name, Owner: Case, Holds: TheCase, Stays: stays}, more...)
 }
 
 // forGood is the alternative to a term.
@@ -138,21 +138,21 @@ const forGood = -1
 
 // ofSomebody declares rows with words about a person that lie beside the cases. What belongs to a
 // case needs a table of its own, which says whether it travels.
-func ofSomebody(name Name, row string, owner Owner, days int, more ...func(*Table)) Name {
+func ofSomebody(name Name, owner Owner, days int, more ...func(*Table)) Name {
 	if days == 0 || owner != Node && owner != Own {
 		panic("table " + name + " needs a term, and the key of the node or one of its own")
 	}
-	return declare(Table{Name: name, Row: row, Owner: owner, Holds: Somebody, Days: max(days, 0), Searched: true}, more...)
+	return declare(Table{Name: name, Owner: owner, Holds: Somebody, Days: max(days, 0), Searched: true}, more...)
 }
 
 // ofNobody declares rows of the node that hold no word about a person.
-func ofNobody(name Name, row string, more ...func(*Table)) Name {
-	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing}, more...)
+func ofNobody(name Name, more ...func(*Table)) Name {
+	return declare(Table{Name: name, Owner: Node, Holds: Nothing}, more...)
 }
 
 // ofCodes declares the table by which a feature finds what a code opens. Only access.OpenCode reads it.
-func ofCodes(name Name, row, kind string, more ...func(*Table)) Name {
-	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing, Codes: kind}, more...)
+func ofCodes(name Name, kind string, more ...func(*Table)) Name {
+	return declare(Table{Name: name, Owner: Node, Holds: Nothing, Codes: kind}, more...)
 }
 
 func holds(h Content) func(*Table)  { return func(t *Table) { t.Holds = h } }

@@ -1,4 +1,4 @@
 package table
 
 // Work units.
-var _ = settings(Setting{ID: "one unit", Row: "access.oneUnit"})
+var _ = settings(Setting{ID: "one unit"})

@@ -38,6 +38,7 @@ type CountryBalai struct {
 	Jumps    bool             `json:"jumps,omitempty" doc:"It does not begin where its month before ended; it counts all the same"`
 	Figures  Figures          `json:"figures,omitempty"`
 	Before   bool             `json:"before,omitempty" doc:"It is missing because the month ended before it began with SERASI"`
+	Lacks    []report.Month   `json:"lacks,omitempty" doc:"Of a quarter or a year: its months that are not in the figures"`
 }
 
 // Counted reports whether b is in the sums.
@@ -60,6 +61,7 @@ type CountryRoute struct {
 	From   string `json:"from" doc:"Its name"`
 	To     string `json:"to"`
 	People int    `json:"people"`
+	Least  bool   `json:"least,omitempty" doc:"Of a quarter or a year: some month does not name this route, so it may have more"`
 }
 
 // A CountryMonth is one month of the trend.
@@ -74,7 +76,7 @@ type DeviceWait struct {
 	Waiting Count  `json:"waiting" doc:"Rounded down to five"`
 }
 
-// Country is one month of all balai.
+// Country is one month, quarter or year of all balai.
 type Country struct {
 	Month       report.Month   `json:"month"`
 	Months      []report.Month `json:"months" doc:"Those of which anything was reported, oldest first"`
@@ -89,7 +91,7 @@ type Country struct {
 	Fingerprint string         `json:"fingerprint" doc:"Of all statements of the month: the same at each node that has them all, and in their file"`
 }
 
-// Country returns a month, or without one the last of which anything was reported.
+// Country returns a month, quarter or year, or without one the last month of which anything was reported.
 // The error is Invalid or Forbidden.
 func (s *Service) Country(ctx context.Context, by domain.Actor, m report.Month) (Country, error) {
 	return s.country(ctx, by, m, "country")
@@ -103,7 +105,7 @@ func (s *Service) country(ctx context.Context, by domain.Actor, m report.Month, 
 		return Country{}, err
 	}
 	own := slices.IndexFunc(c.Balai, func(b CountryBalai) bool { return b.ID == string(s.cfg.Balai) && b.State == Missing })
-	if own < 0 {
+	if own < 0 || c.Month.Length() > report.OneMonth {
 		return c, nil
 	}
 	err = s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
@@ -126,18 +128,22 @@ func (s *Service) gather(m report.Month, read func(func(domain.Tx) error) error)
 	if err != nil {
 		return c, err
 	}
-	var past []map[string]Statement // the month, and those before it
+	r, lastEnded := rollOf(listed), report.MonthOf(s.cfg.Now()).Add(-1)
+	var months []report.Month
+	var past []map[string]Statement // the last of these months, and those before it
+	var counted []Statement
 	err = read(func(tx domain.Tx) error {
-		if err := c.findMonths(tx, m, report.MonthOf(s.cfg.Now()).Add(-1)); err != nil {
+		if err := c.findMonths(tx, m, lastEnded); err != nil {
 			return err
 		}
-		for back := range report.TrendMonths {
-			all, err := s.statementsOf(tx, c.Month.Add(-back))
+		months = endedMonths(c.Month, lastEnded)
+		for back := range max(report.TrendMonths, len(months)+1) {
+			all, err := s.statementsOf(tx, months[len(months)-1].Add(-back))
 			if err != nil {
 				return err
 			}
-			if past = append(past, current(all)); back == 0 {
-				c.Fingerprint = fingerprintOf(withoutVoid(all))
+			if past = append(past, current(all)); back < len(months) {
+				counted = append(counted, withoutVoid(all)...)
 			}
 		}
 		return nil
@@ -145,8 +151,18 @@ func (s *Service) gather(m report.Month, read func(func(domain.Tx) error) error)
 	if err != nil {
 		return Country{}, err
 	}
-	c.addUp(rollOf(listed), past)
 	c.Devices = deviceWaits(listed)
+	if c.Month.Length() == report.OneMonth {
+		c.Fingerprint = fingerprintOf(counted)
+		c.addUp(r, past)
+		return c, nil
+	}
+	parts := make([]Country, len(months))
+	for i, month := range months {
+		parts[i].Month = month
+		parts[i].addUp(r, past[len(months)-1-i:])
+	}
+	c.gatherPeriod(r, parts, counted)
 	return c, nil
 }
 
@@ -184,6 +200,12 @@ func (c *Country) addUp(r roll, past []map[string]Statement) {
 	r = r.with(past[0]).with(before)
 	c.Balai = linesOf(r, past[0], before)
 	c.markBefore(r)
+	c.sumUp(r)
+	c.findTrend(past)
+}
+
+// sumUp makes the sums and the routes of c.Balai.
+func (c *Country) sumUp(r roll) {
 	c.Total = sumOf(c.Balai)
 	c.Islands, c.Provinces = []CountrySum{}, []CountrySum{}
 	for _, island := range Islands {
@@ -202,7 +224,6 @@ func (c *Country) addUp(r roll, past []map[string]Statement) {
 		c.Provinces = append(c.Provinces, sum)
 	}
 	c.findRoutes(r)
-	c.findTrend(past)
 }
 
 // markBefore goes by what each balai says of itself. One that has not said when it began is only missing.
@@ -269,10 +290,14 @@ func linesOf(r roll, now, before map[string]Statement) []CountryBalai {
 	for i, b := range lines {
 		lines[i].Province, lines[i].Island = provinceOf(b.Region), islandOf(b.Region)
 	}
+	sortLines(lines)
+	return lines
+}
+
+func sortLines(lines []CountryBalai) {
 	slices.SortFunc(lines, func(a, b CountryBalai) int {
 		return cmp.Or(strings.Compare(a.Province, b.Province), strings.Compare(slug(a.Name), slug(b.Name)), strings.Compare(a.ID, b.ID))
 	})
-	return lines
 }
 
 // flaw does not take the signer's word that all adds up.
@@ -319,7 +344,7 @@ func (c *Country) findRoutes(r roll) {
 			id := strings.TrimPrefix(code, routePrefix)
 			to, _ := r.find(id)
 			reported, _ := domain.First(c.Balai, func(b CountryBalai) bool { return b.ID == id })
-			c.Routes = append(c.Routes, CountryRoute{b.Name, cmp.Or(reported.Name, to.name, id), b.Figures[code].N})
+			c.Routes = append(c.Routes, CountryRoute{b.Name, cmp.Or(reported.Name, to.name, id), b.Figures[code].N, b.Figures[code].Least})
 		}
 	}
 	slices.SortStableFunc(c.Routes, func(a, b CountryRoute) int { return b.People - a.People })

@@ -436,7 +436,7 @@ func TestTheEmptyTableComesBackFilledIn(t *testing.T) {
 		t.Errorf("%+v", lines)
 	}
 	_, err = b.EnterFile(t.Context(), head, month, strings.NewReader("Balai,Opening,In,Out,Closing,To Rekaan 2\nRekaan 4,30,5,8,27,6\n"))
-	if routes := b.country().Routes; err != nil || fmt.Sprint(routes) != "[{Sentra Rekaan 4 Sentra Rekaan 2 6}]" {
+	if routes := b.country().Routes; err != nil || fmt.Sprint(routes) != "[{Sentra Rekaan 4 Sentra Rekaan 2 6 false}]" {
 		t.Errorf("routes %v, %v", routes, err)
 	}
 	for _, bad := range []string{"", "Nama;Umur\nPaimin;7\n", string(blank.Content), strings.Repeat("x", 2<<20)} {

@@ -24,6 +24,8 @@ type toldRow struct {
 	Counts    counts `json:"counts"`
 }
 
+var nationalCountsTable = stored.Table[toldRow]{Name: table.NationalCounts}
+
 // A history is what was said of one balai and month.
 type history struct {
 	balai   listed
@@ -73,7 +75,7 @@ func (s *Service) saidOf(tx domain.Tx, all []Statement, b listed, m report.Month
 		h.add(one)
 	}
 	var told toldRow
-	_, err := tx.Get(table.NationalCounts, domain.NodeOwner, h.row(), &told)
+	_, err := nationalCountsTable.Get(tx, domain.NodeOwner, h.row(), &told)
 	if slices.ContainsFunc(all, func(st Statement) bool { return st.id == told.Statement && st.signed.Text == h.figured.signed.Text }) {
 		h.truth = told.Counts
 	}
@@ -155,7 +157,7 @@ func (s *Service) say(tx domain.Tx, h history, c counts) error {
 	if err != nil || st.Figures == nil {
 		return err
 	}
-	return tx.Put(table.NationalCounts, domain.NodeOwner, h.row(), toldRow{t.id(), c})
+	return nationalCountsTable.Put(tx, domain.NodeOwner, h.row(), toldRow{t.id(), c})
 }
 
 // publish keeps a statement of this node, and names it in the next notice.
@@ -164,7 +166,7 @@ func (s *Service) publish(tx domain.Tx, st Statement, t signedText) error {
 		return err
 	}
 	tx.After(s.exchange.Ring)
-	return tx.Put(table.Settings, domain.NodeOwner, noticeRow, string(st.Month)+"/"+t.id())
+	return noticeRow.Put(tx, string(st.Month)+"/"+t.id())
 }
 
 // mayCorrect refuses while this node cannot know what has left before.
@@ -190,7 +192,7 @@ func (s *Service) Wrote(t table.Name, _, _ string) {
 func (s *Service) stateSigned(ctx context.Context) error {
 	var months []report.Month
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		return tx.Each(table.Reports, domain.NodeOwner, string(firstMonth), func(month string, _ func(any) error) (bool, error) {
+		return stored.EachID(tx, table.Reports, domain.NodeOwner, string(firstMonth), func(month string) (bool, error) {
 			all, err := s.statementsOf(tx, report.Month(month))
 			if own, found := current(all)[string(s.cfg.Balai)]; !found || own.entered() {
 				months = append(months, report.Month(month))
@@ -327,7 +329,7 @@ func (s *Service) Correct(ctx context.Context, by domain.Actor, m report.Month, 
 // read runs f for somebody who may read the country.
 func (s *Service) read(ctx context.Context, by domain.Actor, m report.Month, what string, f func(*domain.GuardedTx) error) error {
 	if m != "" {
-		if err := domain.JoinFieldErrors(m.Check()...); err != nil {
+		if err := domain.JoinFieldErrors(m.CheckPeriod()...); err != nil {
 			return err
 		}
 	}

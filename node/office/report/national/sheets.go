@@ -161,6 +161,9 @@ func (s *Service) Download(ctx context.Context, by domain.Actor, m report.Month,
 // Blank returns the table for EnterFile, with a row for each balai that is missing or flawed.
 // The error is Invalid or Forbidden.
 func (s *Service) Blank(ctx context.Context, by domain.Actor, m report.Month, format string, l domain.Language) (paging.File, error) {
+	if err := domain.JoinFieldErrors(m.Check()...); err != nil {
+		return paging.File{}, err
+	}
 	c, err := s.country(ctx, by, m, "empty table")
 	if err != nil {
 		return paging.File{}, err

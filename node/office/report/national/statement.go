@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/report"
 )
@@ -106,6 +107,8 @@ type signedText struct {
 	Unvouched bool `json:"unvouched,omitempty"`
 }
 
+var nationalMonthsTable = stored.Table[signedText]{Name: table.NationalMonths}
+
 func (t signedText) forOthers() signedText {
 	t.Unvouched = false
 	return t
@@ -170,8 +173,8 @@ func placeOf(row string) place {
 }
 
 // eachKept walks the statements whose rows begin with prefix, in order. It decodes none.
-func eachKept(tx domain.Tx, prefix string, f func(place, func(any) error) error) error {
-	return tx.Each(table.NationalMonths, domain.NodeOwner, prefix, func(row string, decode func(any) error) (bool, error) {
+func eachKept(tx domain.Tx, prefix string, f func(place, func(*signedText) error) error) error {
+	return nationalMonthsTable.Scan(tx, domain.NodeOwner, prefix, func(row string, decode func(*signedText) error) (bool, error) {
 		if !strings.HasPrefix(row, prefix) {
 			return false, nil
 		}
@@ -180,7 +183,7 @@ func eachKept(tx domain.Tx, prefix string, f func(place, func(any) error) error)
 }
 
 func placesOf(tx domain.Tx, prefix string) (list []place, err error) {
-	err = eachKept(tx, prefix, func(p place, _ func(any) error) error {
+	err = eachKept(tx, prefix, func(p place, _ func(*signedText) error) error {
 		list = append(list, p)
 		return nil
 	})
@@ -193,7 +196,7 @@ func (s *Service) statementsOf(tx domain.Tx, m report.Month) ([]Statement, error
 }
 
 func (s *Service) statementsAt(tx domain.Tx, prefix string) (list []Statement, err error) {
-	err = eachKept(tx, prefix, func(p place, decode func(any) error) error {
+	err = eachKept(tx, prefix, func(p place, decode func(*signedText) error) error {
 		var t signedText
 		if err := decode(&t); err != nil {
 			return err
@@ -230,7 +233,7 @@ func keep(tx domain.Tx, s Statement, t signedText, maySign bool) error {
 		return domain.TooMany.Because("this balai has entered too many tables for one month")
 	}
 	at.id = t.id()
-	return tx.Put(table.NationalMonths, domain.NodeOwner, at.row(), t)
+	return nationalMonthsTable.Put(tx, domain.NodeOwner, at.row(), t)
 }
 
 // slug is the id of a balai without a code: "Sentra Terpadu Inten Soeweno" is inten-soeweno.

@@ -15,7 +15,7 @@ import (
 	"serasi/node/cluster/broadcast"
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/office/report"
 )
 
@@ -35,8 +35,9 @@ const (
 	fewToCompare  = 3                // members, after a start
 	goBetweenLags = 2                // failures that a go-between is allowed while it fetches a month itself
 
-	noticeRow = "national notice" // in Settings
 )
+
+var noticeRow = stored.Setting[string]{ID: "national notice"} // in Settings
 
 // travelState belongs to Step.
 type travelState struct {
@@ -103,7 +104,7 @@ func (s *Service) notice(ctx context.Context, view broadcast.View) (notice []byt
 	}
 	last := "-"
 	failed := s.cfg.Store.View(func(tx domain.Tx) error {
-		_, err := tx.Get(table.Settings, domain.NodeOwner, noticeRow, &last)
+		_, err := noticeRow.Get(tx, &last)
 		return err
 	})
 	if failed != nil {
@@ -170,7 +171,7 @@ func (s *Service) pull(ctx context.Context, want broadcast.Want) (bool, error) {
 
 func (s *Service) holds(row string) (found bool) {
 	err := s.cfg.Store.View(func(tx domain.Tx) (err error) {
-		found, err = tx.Get(table.NationalMonths, domain.NodeOwner, row, new(signedText))
+		found, err = nationalMonthsTable.Get(tx, domain.NodeOwner, row, new(signedText))
 		return err
 	})
 	return found && err == nil
@@ -264,7 +265,7 @@ func (s *Service) take(ctx context.Context, m report.Month, text []byte) (domain
 func (s *Service) ids(prefix string) (map[report.Month][]string, error) {
 	all := map[report.Month][]string{}
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		return eachKept(tx, prefix, func(p place, _ func(any) error) error {
+		return eachKept(tx, prefix, func(p place, _ func(*signedText) error) error {
 			all[p.month] = append(all[p.month], p.id)
 			return nil
 		})
@@ -300,7 +301,7 @@ func (s *Service) Give(_ context.Context, _ peer.Caller, what string) (content [
 func (s *Service) giveStatement(month, id string) ([]byte, error) {
 	var t signedText
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		return eachKept(tx, month+"/", func(p place, decode func(any) error) error {
+		return eachKept(tx, month+"/", func(p place, decode func(*signedText) error) error {
 			if p.id != id {
 				return nil
 			}

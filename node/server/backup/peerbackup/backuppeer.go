@@ -1,6 +1,7 @@
 package peerbackup
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -262,14 +263,19 @@ func (w *ward) takeChunk(c chunk, data []byte, room int64) (have int64, err erro
 		w.used, w.files = w.used+fileCost, w.files+1
 	}
 	w.used += c.Length
-	if err := w.extend(c.Name, data); err != nil || have+c.Length < c.Size {
-		return have + c.Length, err
+	digest := cmp.Or(c.Document, c.Name)
+	if c.Length == c.Size {
+		err = w.putSynced(c.Name, digest, data)
+	} else {
+		if err := w.extend(c.Name, data); err != nil {
+			return have + c.Length, err
+		}
+		if have+c.Length < c.Size {
+			return have + c.Length, nil
+		}
+		err = w.finish(c.Name, digest)
 	}
-	digest := c.Name
-	if c.Document != (name{}) {
-		digest = c.Document
-	}
-	if err = w.finish(c.Name, digest); errors.Is(err, errDamaged) {
+	if errors.Is(err, errDamaged) {
 		err = errBadRequest()
 	}
 	return c.Size, err

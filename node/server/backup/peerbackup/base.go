@@ -46,6 +46,7 @@ func (c *cutter) begin(ctx context.Context, recovery string, rank uint64) error 
 		return err
 	}
 	c.named = setOf(d.documents)
+	c.folder.DB.RelistDocuments()
 	return nil
 }
 

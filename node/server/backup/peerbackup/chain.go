@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/store"
 	"serasi/node/server/datadir"
 )
@@ -26,7 +27,7 @@ const (
 
 // chainRow is in backups and not in what backup peers have. So a node that comes from a file knows how far
 // its backup peers were then.
-const chainRow = datadir.NotKeptRow + "chain"
+var chainRow = stored.Setting[chain]{ID: datadir.NotKeptRow + "chain"}
 
 // A chain is an unbroken run of batches, as the node remembers it.
 type chain struct {
@@ -106,6 +107,7 @@ func openCutter(f *datadir.Folder) (c *cutter, err error) {
 	c.canInherit = continues && !sameKeys
 	if continues && sameKeys {
 		c.named = map[string]bool{}
+		f.DB.RelistDocuments()
 		for _, p := range g.pieces(l) {
 			if p.document {
 				c.named[p.name.String()] = true

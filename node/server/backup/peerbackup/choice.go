@@ -11,7 +11,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
 	"serasi/node/server/datadir"
@@ -23,9 +23,12 @@ const (
 	replacedAfter     = 3 * 24 * time.Hour // of trouble, for a backup peer that the head did not choose
 	toldFor           = 7 * 24 * time.Hour // that a copy was handed out
 
-	settingsRow = "keepers"
-	provenRow   = datadir.NotKeptRow + "proven"
-	handedRow   = "copies handed out"
+)
+
+var (
+	settingsRow = stored.Setting[settings]{ID: "keepers"}
+	provenRow   = stored.Setting[map[domain.BalaiCode]time.Time]{ID: datadir.NotKeptRow + "proven"}
+	handedRow   = stored.Setting[[]handed]{ID: "copies handed out"}
 )
 
 // settings are the head's choice, and the backup peers in force.
@@ -238,7 +241,7 @@ func (s *Service) ChooseBackupPeers(ctx context.Context, by domain.Actor, choice
 		}
 		c.BackupPeerChoice, r.Line.Why = choice, domain.JoinCodes(choice.Chosen)
 		c.BudgetChosen = choice.BudgetMB > 0
-		return r.Put(table.Settings, domain.NodeOwner, settingsRow, c)
+		return settingsRow.Put(r, c)
 	})
 	s.rowMu.Unlock()
 	if err == nil {

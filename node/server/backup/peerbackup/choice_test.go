@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/replication/ledger"
 )
@@ -179,7 +180,7 @@ func TestNoCopyIsHandedOutWithoutItsAuditLine(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)
 		srk := w.of("SRK")
-		w.must(srk.folder.SaveSetting(t.Context(), "audit head", "unreadable"))
+		w.must(srk.folder.SaveSetting(t.Context(), stored.Setting[string]{ID: "audit head"}, "unreadable"))
 		for _, request := range []string{"first", "repeated"} {
 			if err := srk.noteHandedOut(t.Context(), "MGL", 1); err == nil {
 				t.Errorf("the %s request got the copy, although no audit line could be written", request)

@@ -2,8 +2,7 @@ package peerbackup
 
 import (
 	"context"
-	"errors"
-	"io/fs"
+	"slices"
 	"time"
 
 	"serasi/node/domain"
@@ -87,23 +86,28 @@ func (l *lane) fillSome(ctx context.Context, o *offer) error {
 
 // sendDocuments sends those that the backup peer lacks before the piece end, as far as the daily limit allows.
 func (l *lane) sendDocuments(ctx context.Context, o *offer, documents []int64, end int64) error {
-	for _, i := range documents {
-		l.filled = i
+	for len(documents) > 0 {
+		l.filled = documents[0]
 		if err := l.sendUrgent(ctx, o); err != nil {
 			return err
 		}
-		if l.early.documents[o.pieces[i].name] {
-			continue
+		documents = slices.DeleteFunc(documents, func(i int64) bool { return l.early.documents[o.pieces[i].name] })
+		if len(documents) == 0 {
+			break
 		}
+		l.filled = documents[0]
 		if !l.maySpend() || !l.service.offer.Load().isOf(o) { // a new base goes before these
 			return nil
 		}
-		if err := l.send(ctx, o, o.pieces[i], nil, true); err != nil && !errors.Is(err, fs.ErrNotExist) { // removed or erased since
+		var next []wanted
+		for _, i := range documents[:min(len(documents), documentsACall)] {
+			next = append(next, o.pieces[i])
+		}
+		count, err := l.sendFirstDocuments(ctx, o, next, l.service.settings().budget())
+		if err != nil {
 			return err
 		}
-		if err := l.sendBatches(ctx, o); err != nil {
-			return err
-		}
+		documents = documents[count:]
 	}
 	l.filled = max(0, min(end, int64(len(o.pieces))))
 	return nil

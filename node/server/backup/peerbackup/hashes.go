@@ -7,15 +7,17 @@ import (
 	"path/filepath"
 	"slices"
 
+	"serasi/node/domain/data/stored"
 	"serasi/node/server/datadir"
 )
 
 const (
-	hashesRow = "batch hashes"
 	// hashBytes is enough, because only links that this balai has signed are compared.
 	hashBytes  = 4
 	keptHashes = 1 << 16
 )
+
+var hashesRow = stored.Setting[batchHashes]{ID: "batch hashes"}
 
 // batchHashes name the batches that led to this store, after their links have left the shelf. A reverted node makes
 // other batches under the same numbers, so only a hash shows whether a backup peer has the same. The oldest come first.

@@ -39,6 +39,7 @@ func (c *cutter) inherit(ctx context.Context) error {
 		return err
 	}
 	c.named = setOf(d.documents)
+	c.folder.DB.RelistDocuments()
 	return nil
 }
 

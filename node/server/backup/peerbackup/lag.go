@@ -9,11 +9,12 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/server/datadir"
 )
 
 // lagRow holds a savedLag. Without it a restart would hide for how long a backup peer has lacked something.
-const lagRow = datadir.NotKeptRow + "lag"
+var lagRow = stored.Setting[savedLag]{ID: datadir.NotKeptRow + "lag"}
 
 type savedLag struct {
 	Raft  string                   `json:"raft"` // the incarnation that saw it; a backup file has that of an earlier one

@@ -32,7 +32,9 @@ type lane struct {
 	filled      int64 // it has the pieces of that base's generation before this one
 	early       sentEarly
 	day         time.Time
-	spent       int64     // bytes of documents in the 24 hours from day
+	spent       int64 // bytes of documents in the 24 hours from day
+	callSize    int64 // see callBytes
+	lastCall    time.Time
 	refuted     time.Time // when it last gave a false proof
 	revocations laneRevocations
 	done        bool // it is a former backup peer, and was released
@@ -427,10 +429,8 @@ func (l *lane) digestOfDocument(ctx context.Context, o *offer, p wanted) (digest
 // send gives the backup peer a piece, from where an earlier try ended, and then its link if it has one.
 // If it yields, batches go meanwhile.
 func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields bool) (err error) {
-	c, ask := chunk{Name: p.name}, l.ask
-	if yields {
-		ask = l.askBeside
-	}
+	l.forgetCallSize()
+	c := chunk{Name: p.name}
 	if p.document {
 		if c.Document, err = l.digestOfDocument(ctx, o, p); err != nil {
 			return err
@@ -442,7 +442,7 @@ func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields
 	}
 	defer file.Close() //nolint:errcheck // it was only read
 	c.Size = content.Size()
-	if c.Size <= chunkBytes { // else the first call only asks where to go on
+	if c.Size <= l.callBytes() { // else the first call only asks where to go on
 		c.Length = c.Size
 	}
 	for {
@@ -453,7 +453,7 @@ func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields
 		if link != nil && c.Offset+c.Length == c.Size {
 			r.Links = [][]byte{link}
 		}
-		a, err := ask(ctx, r, data)
+		a, err := l.put(ctx, r, data, yields)
 		if p.document {
 			l.spent += c.Length
 		}
@@ -467,6 +467,6 @@ func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields
 				return err
 			}
 		}
-		c.Offset, c.Length = a.Have, min(chunkBytes, c.Size-a.Have)
+		c.Offset, c.Length = a.Have, min(l.callBytes(), c.Size-a.Have)
 	}
 }

@@ -19,7 +19,7 @@ import (
 // A replaced machine still has the key of the list, and a backup peer of an earlier release takes its lines.
 // So the node itself decides which lines count. DESIGN.md has the rules.
 
-const takeoverRow = "takeover of revocations" // in Settings
+var takeoverRow = stored.Setting[takeover]{ID: "takeover of revocations"} // in Settings
 
 // Lines about the list itself, for the next restore. They say nothing, so an earlier release only stores them.
 const (
@@ -63,7 +63,7 @@ func (t takeover) isLate(r revocation.Record, from source) bool {
 func (l *revocationList) beginTakeover(ctx context.Context) error {
 	var was takeover
 	var restored store.Restored
-	err := errors.Join(l.folder.Setting(takeoverRow, &was), l.folder.Setting(store.RestoredID, &restored))
+	err := errors.Join(l.folder.Setting(takeoverRow, &was), l.folder.Setting(store.RestoredRow, &restored))
 	if err != nil || was.Incarnation == l.signer.Incarnation {
 		return err
 	}
@@ -94,12 +94,12 @@ func (l *revocationList) currentTakeover() (t takeover, found bool, err error) {
 
 func (l *revocationList) changeTakeover(ctx context.Context, change func(*takeover)) error {
 	return l.folder.DB.Update(ctx, func(tx domain.Tx) error {
-		t, err := stored.Row[takeover](tx, table.Settings, domain.NodeOwner, takeoverRow)
+		t, err := takeoverRow.Value(tx)
 		if err != nil {
 			return err
 		}
 		change(&t)
-		return tx.Put(table.Settings, domain.NodeOwner, takeoverRow, t)
+		return takeoverRow.Put(tx, t)
 	})
 }
 
@@ -181,7 +181,7 @@ func (l *revocationList) admit(lines map[name]revocation.Record, from source) (m
 
 func (l *revocationList) isHeard(n name) bool {
 	var r revocation.Record
-	return l.folder.Setting(heardRow+n.String(), &r) == nil && r.Table != ""
+	return l.folder.Setting(heardRow.Of(n.String()), &r) == nil && r.Table != ""
 }
 
 // origins is what the lines tell of the balai's incarnations.

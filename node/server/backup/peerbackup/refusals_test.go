@@ -16,6 +16,7 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/revocation"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/replication/ledger"
@@ -247,7 +248,7 @@ func TestRevocationsDoNotCountAsHeardIfTheirOriginCannotBeChecked(t *testing.T) 
 	wait.Bubble(t, func(t *testing.T) {
 		mgl := newWorld(t, -1).of("MGL")
 		revocations, err := openRevocationList(mgl.folder, mgl.writes.rules)
-		mgl.must(errors.Join(err, mgl.folder.SaveSetting(t.Context(), takeoverRow, "damaged")))
+		mgl.must(errors.Join(err, mgl.folder.SaveSetting(t.Context(), stored.Setting[string](takeoverRow), "damaged")))
 		if revocations.hear(t.Context(), map[name]revocation.Record{{1}: {N: 1}}, source{peer: "GWA"}) == nil {
 			t.Error("they are dropped without an error")
 		}

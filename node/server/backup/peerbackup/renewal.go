@@ -89,5 +89,6 @@ func (c *cutter) finishRenewal(ctx context.Context) error {
 	}
 	// The next batch names again the documents that only one of the two generations has.
 	maps.DeleteFunc(c.named, func(blob string, _ bool) bool { return !inGeneration[blob] })
+	c.folder.DB.RelistDocuments()
 	return nil
 }

@@ -231,7 +231,7 @@ func (l *lane) sendSomeRevocations(ctx context.Context) error {
 	}
 	list, sent, text := l.service.revocations.Load(), l.revocations.sent, []byte(nil)
 	var passed []name
-	err := list.each(revocationRow, rowOfRevocation(sent), func(s revocation.Record) bool {
+	err := list.each(revocationRow.ID, rowOfRevocation(sent).ID, func(s revocation.Record) bool {
 		line := list.box.seal(s)
 		if _, there := l.revocations.beyond[nameOf(line)]; there {
 			passed = append(passed, nameOf(line))

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
@@ -23,11 +24,18 @@ import (
 // older state can ask for the lines that it lacks, and repeat them.
 
 // Rows of Settings.
-const (
-	revocationRow = "no "                            // and its place in the list
-	heardRow      = datadir.NotKeptRow + "no heard " // and its name: a backup peer had it, and it is not repeated yet
-	staleRow      = datadir.NotKeptRow + "no stale " // and the name of a subject: see revocationList.stale
-	saltRow       = "salt of noes"                   // a new one makes all lines at the backup peers unreadable
+var (
+	// The id ends with its place in the list.
+	revocationRow = stored.Setting[revocation.Record]{ID: "no "}
+	// The id ends with the name of a subject: see revocationList.stale.
+	staleRow = stored.Setting[revocation.Record]{ID: datadir.NotKeptRow + "no stale "}
+)
+
+var (
+	// The id ends with its name: a backup peer had it, and it is not repeated yet.
+	heardRow = stored.Setting[revocation.Record]{ID: datadir.NotKeptRow + "no heard "}
+	// A new one makes all lines at the backup peers unreadable.
+	saltRow = stored.Setting[string]{ID: "salt of noes"}
 )
 
 const (
@@ -103,15 +111,15 @@ func openRevocationList(f *datadir.Folder, rules revocation.Rules) (l *revocatio
 	if l.box, err = openRevocationBox(f); err != nil {
 		return nil, err
 	}
-	if err := l.each(revocationRow, revocationRow, func(s revocation.Record) bool { l.remember(s); return true }); err != nil {
+	if err := l.each(revocationRow.ID, revocationRow.ID, func(s revocation.Record) bool { l.remember(s); return true }); err != nil {
 		return l, err
 	}
-	return l, l.each(staleRow, staleRow, func(s revocation.Record) bool { l.stale[s.Subject()] = s.Says; return true })
+	return l, l.each(staleRow.ID, staleRow.ID, func(s revocation.Record) bool { l.stale[s.Subject()] = s.Says; return true })
 }
 
 func (l *revocationList) each(prefix, from string, f func(revocation.Record) (more bool)) error {
 	return l.folder.DB.View(func(tx domain.Tx) error {
-		return tx.Each(table.Settings, domain.NodeOwner, from, func(id string, decode func(any) error) (bool, error) {
+		return revocationsTable.Scan(tx, domain.NodeOwner, from, func(id string, decode func(*revocation.Record) error) (bool, error) {
 			var s revocation.Record
 			if !strings.HasPrefix(id, prefix) {
 				return false, nil
@@ -122,7 +130,11 @@ func (l *revocationList) each(prefix, from string, f func(revocation.Record) (mo
 	})
 }
 
-func rowOfRevocation(place int) string { return fmt.Sprintf("%s%08x", revocationRow, place) }
+var revocationsTable = stored.Table[revocation.Record]{Name: table.Settings}
+
+func rowOfRevocation(place int) stored.Setting[revocation.Record] {
+	return revocationRow.Of(fmt.Sprintf("%08x", place))
+}
 
 func (l *revocationList) nameOf(s revocation.Record) name { return nameOf(l.box.seal(s)) }
 
@@ -174,7 +186,7 @@ func (l *revocationList) add(ctx context.Context, all []revocation.Record) error
 			for _, s := range some {
 				n := l.nameOf(s)
 				if !l.holds(n) {
-					if err := tx.Put(table.Settings, domain.NodeOwner, rowOfRevocation(l.count()+len(fresh)), s); err != nil {
+					if err := rowOfRevocation(l.count()+len(fresh)).Put(tx, s); err != nil {
 						return err
 					}
 					fresh = append(fresh, s)
@@ -197,8 +209,8 @@ func (l *revocationList) add(ctx context.Context, all []revocation.Record) error
 
 // clearPending forgets that a line was heard and that its effect is pending, because the list holds it now.
 func clearPending(tx domain.Tx, n name, e revocation.Effect) error {
-	if heard, _ := tx.Get(table.Settings, domain.NodeOwner, heardRow+n.String(), new(revocation.Record)); heard {
-		if err := tx.Delete(table.Settings, domain.NodeOwner, heardRow+n.String()); err != nil {
+	if heard, _ := heardRow.Of(n.String()).Get(tx, new(revocation.Record)); heard {
+		if err := heardRow.Of(n.String()).Delete(tx); err != nil {
 			return err
 		}
 	}
@@ -257,12 +269,12 @@ func (l *revocationList) setStale(ctx context.Context, rows []revocation.Effect,
 		says := map[revocation.Effect]string{}
 		err := l.folder.DB.Update(ctx, func(tx domain.Tx) (err error) {
 			for _, row := range some {
-				id := staleRow + l.nameOf(revocation.Record{Effect: row}).String()
+				note := staleRow.Of(l.nameOf(revocation.Record{Effect: row}).String())
 				if now, known, _ := l.rules.Read(tx, row); stale && known {
 					says[row] = now.Says
-					err = tx.Put(table.Settings, domain.NodeOwner, id, revocation.Record{Effect: now})
+					err = note.Put(tx, revocation.Record{Effect: now})
 				} else if _, was := l.stale[row]; was {
-					err = tx.Delete(table.Settings, domain.NodeOwner, id)
+					err = note.Delete(tx)
 				}
 				if err != nil {
 					return err
@@ -315,7 +327,7 @@ func (l *revocationList) hear(ctx context.Context, lines map[name]revocation.Rec
 		err := l.folder.DB.Update(ctx, func(tx domain.Tx) (err error) {
 			for _, n := range some {
 				r := lines[n]
-				if err := tx.Put(table.Settings, domain.NodeOwner, heardRow+n.String(), r); err != nil {
+				if err := heardRow.Of(n.String()).Put(tx, r); err != nil {
 					return err
 				}
 				if newest[r.Subject()] == n && r.Says != "" && l.isLater(r) {
@@ -342,7 +354,7 @@ func (l *revocationList) isLater(r revocation.Record) bool {
 // stays heard and pending. It returns the rows, which may say otherwise here: a revocation that was lifted is not lifted again.
 func (l *revocationList) repeatHeard(ctx context.Context) (rows []revocation.Effect, err error) {
 	heard := map[revocation.Effect][]revocation.Record{}
-	err = l.each(heardRow, heardRow, func(s revocation.Record) bool {
+	err = l.each(heardRow.ID, heardRow.ID, func(s revocation.Record) bool {
 		heard[s.Subject()] = append(heard[s.Subject()], s)
 		return true
 	})

@@ -6,6 +6,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/loop"
@@ -15,6 +17,12 @@ import (
 const (
 	writeDelaysATick   = 20  // 3 s
 	handoffDelaysATick = 600 // 100 ms
+)
+
+// The steps of one handoff start a batch each. Those of many at once start one a second.
+const (
+	handoffBatchesATick = 60
+	handoffBatchBurst   = 5
 )
 
 // A backup peer of any release holds 131,072 batches (weightAWard), each for 35 days. This rate limit allows
@@ -34,8 +42,8 @@ type schedule struct {
 	halfUsed       atomic.Bool // half of its burst is used
 }
 
-// follow slows the batches down as they near the rate limit. Steps of handoffs can start ten batches a second. They lose that
-// speed first, or they would use up the burst in minutes, and all work would then wait for the fixed interval.
+// follow slows the batches down as they near the rate limit. Steps of handoffs can start a batch every second. They lose that
+// speed first, or they would use up the burst in three hours, and all work would then wait for the fixed interval.
 func (s *schedule) follow(limit batchLimit, now time.Time, tick time.Duration) {
 	s.paused.Store(limit.isReached(now, tick))
 	s.halfUsed.Store(limit.level(now) >= batchBurst/2*(tick/batchesATick))
@@ -77,13 +85,18 @@ func (s *Service) scheduleBatch(t table.Name, owner, id string) {
 // runSchedule wakes Run after each write. The delay counts from the first write, so steady work cannot postpone it.
 func (s *Service) runSchedule(ctx context.Context) {
 	gather := s.every / handoffDelaysATick
+	batches := rate.NewLimiter(rate.Every(s.every/handoffBatchesATick), handoffBatchBurst)
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-s.schedule.written:
 		}
-		if !loop.Pause(ctx, s.every/writeDelaysATick-gather, s.schedule.handoff) || !loop.Pause(ctx, gather, nil) {
+		earliest := time.Now().Add(batches.Reserve().Delay()) // at most a second away, so before the delay of any write ends
+		if !loop.Pause(ctx, s.every/writeDelaysATick-gather, s.schedule.handoff) {
+			return
+		}
+		if !loop.Pause(ctx, max(gather, time.Until(earliest)), nil) {
 			return
 		}
 		drain(s.schedule.written) // this batch has those writes

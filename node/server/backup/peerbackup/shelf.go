@@ -327,7 +327,22 @@ func (s *shelf) finish(n, digest name) error {
 	if digest != (name{}) && name(sum[:16]) != digest {
 		return errors.Join(errDamaged, os.Remove(part))
 	}
-	if err := writeSynced(part, os.O_APPEND, sum); err != nil {
+	return s.nameWhole(n, os.O_APPEND, sum)
+}
+
+// putSynced is extend and finish for a piece that has come in one go.
+func (s *shelf) putSynced(n, digest name, content []byte) error {
+	sum := sha256.Sum256(content)
+	if name(sum[:16]) != digest {
+		return errDamaged
+	}
+	return s.nameWhole(n, os.O_TRUNC, content, sum[:])
+}
+
+// nameWhole writes the end of a piece, and gives it its name once it is durable.
+func (s *shelf) nameWhole(n name, mode int, end ...[]byte) error {
+	part := s.path(n) + partSuffix
+	if err := writeSynced(part, mode, end...); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
 	return os.Rename(part, s.path(n))
@@ -394,13 +409,17 @@ func digestOf(r io.Reader) ([]byte, error) {
 	return hash.Sum(nil), err
 }
 
-func writeSynced(path string, mode int, data []byte) error {
+func writeSynced(path string, mode int, data ...[]byte) error {
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|mode, 0o600)
 	if err != nil {
 		return err
 	}
-	_, err = f.Write(data)
-	return errors.Join(err, f.Sync(), f.Close())
+	for _, some := range data {
+		if _, err := f.Write(some); err != nil {
+			return errors.Join(err, f.Close())
+		}
+	}
+	return errors.Join(f.Sync(), f.Close())
 }
 
 func syncPath(path string) error {

@@ -2,8 +2,6 @@ package peerbackup
 
 import (
 	"context"
-	"errors"
-	"io/fs"
 	"maps"
 	"slices"
 
@@ -50,15 +48,21 @@ func (l *lane) sendUrgent(ctx context.Context, o *offer) error {
 	if l.early.documents == nil {
 		l.early.documents = map[name]bool{}
 	}
+	var urgent []wanted
 	for _, p := range newest.pieces[min(l.filled, int64(len(newest.pieces))):] {
-		if !newest.urgent[p.name] || l.early.documents[p.name] {
-			continue
+		if newest.urgent[p.name] && !l.early.documents[p.name] {
+			urgent = append(urgent, p)
 		}
-		err := l.send(ctx, newest, p, nil, true)
-		if err != nil && !errors.Is(err, fs.ErrNotExist) { // removed or erased since
+	}
+	for len(urgent) > 0 {
+		count, err := l.sendFirstDocuments(ctx, newest, urgent, 0)
+		if err != nil {
 			return err
 		}
-		l.early.documents[p.name] = true
+		for _, p := range urgent[:count] {
+			l.early.documents[p.name] = true
+		}
+		urgent = urgent[count:]
 	}
 	l.early.checked = len(newest.urgent)
 	return nil

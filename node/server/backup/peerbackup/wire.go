@@ -30,7 +30,7 @@ const (
 var asksOfARestore = []string{askHolding, askRevocations, askLinks, askGet}
 
 const (
-	chunkBytes  = 32 << 10  // 8 s on the poorest line; a batch shares the connection with one at most
+	chunkBytes  = 32 << 10  // of a call at first, which takes 8 s on the poorest connection
 	handedBytes = 256 << 10 // in one answer to a balai that has nothing else to do
 	lacksAtOnce = 512
 	callWithin  = 2 * time.Minute

@@ -109,7 +109,9 @@ type piece struct {
 // carry copies until either side is closed. What is on the way then is lost, as
 // it would be.
 func (w *wire) carry(to io.WriteCloser, from io.ReadCloser, carried *atomic.Uint64) {
-	onTheWay := make(chan piece, 64)
+	// The channel must hold all that the line has under way, or it would limit a connection with a long delay.
+	underWay := int((w.q.Delay + queued).Seconds() * float64(w.q.Rate) / grain)
+	onTheWay := make(chan piece, min(64+2*underWay, 1<<16))
 	done := make(chan struct{})
 	go func() { // ends when onTheWay is closed, and is waited for below
 		defer close(done)

@@ -120,7 +120,9 @@ func buildProgram(t testing.TB, release, path string) {
 		t.Fatalf("the date of %s: %v", release, err)
 	}
 	flags := "-s -w -X main.version=" + release + " -X main.committed=" + strings.TrimSpace(string(committed))
-	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-ldflags", flags, "-o", path, "./cmd/serasi")
+	// A release runs for seconds in a test, so optimising it would cost more than it saves. The libraries stay as the cache has them.
+	const unoptimised = "-gcflags=serasi/...=-dwarf=false -N -l"
+	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", unoptimised, "-ldflags", flags, "-o", path, "./cmd/serasi")
 	build.Dir, build.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build %s: %v\n%s", release, err, out)

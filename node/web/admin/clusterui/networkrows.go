@@ -28,7 +28,7 @@ func (v *pageRequest) watchRows(o overview) (rows, tiles []ui.WatchRow) {
 	w := o.ClusterHealth
 	needsLook := func(b health.MemberHealth) bool {
 		silentPeers, _ := missingPeers(w, b)
-		isAffected := o.waiting[b.Balai].held > 0 || b.IsUnready() && b.Answers() && len(silentPeers) > 0
+		isAffected := o.holdsUpReferrals(b) || b.IsUnready() && b.Answers() && len(silentPeers) > 0
 		return b.Condition == health.Ill || isAffected || slices.ContainsFunc(b.Findings, func(a health.Finding) bool {
 			_, isShared := w.SharedIncident(b.Balai, a.Code)
 			return !isShared
@@ -65,9 +65,9 @@ func (v *pageRequest) sumRow(o overview, all []health.MemberHealth) ui.WatchRow 
 	row.Note = parts.CountUnlessZero(v.PageRequest, "readiness.unready.count", sliceutil.Count(all, health.MemberHealth.IsUnready))
 	carried := sliceutil.Count(all, func(b health.MemberHealth) bool { return b.Closed })
 	voters := sliceutil.Count(all, func(b health.MemberHealth) bool { return b.Voter })
-	disk, late, waiting, oldest := 0, 0, waitingReferrals{}, time.Time{}
+	disk, late, waiting, oldest := 0, 0, 0, time.Time{}
 	for _, b := range all {
-		waiting.all += o.waiting[b.Balai].all
+		waiting += o.waitingFor(b)
 		disk, late = max(disk, b.Vitals.Disk), late+b.Late
 		if k := b.Vitals.Backup; k != nil && !k.Proven.IsZero() && (oldest.IsZero() || k.Proven.Before(oldest)) {
 			oldest = k.Proven
@@ -82,7 +82,7 @@ func (v *pageRequest) sumRow(o overview, all []health.MemberHealth) ui.WatchRow 
 		{Text: fmt.Sprint(disk, " %"), Note: v.T("watch.sum.fullest")},
 		{Text: v.T("watch.clock.right")},
 		{Text: version.what, Note: parts.CountUnlessZero(v.PageRequest, "watch.sum.others", len(all)-len(version.who))},
-		v.waitingCell(waiting),
+		v.waitingCell(waiting, false),
 		lateCell(late),
 	}
 	return row
@@ -97,7 +97,7 @@ func (v *pageRequest) watchRow(o overview, b health.MemberHealth) ui.WatchRow {
 	role := ui.WatchCell{Text: cmp.Or(v.WordsIf(b.Voter, "watch.voter"), "–")}
 	version := ui.WatchCell{Text: cmp.Or(b.Version, "–"), Kind: watchKinds[b.Finds("version.", "release.")]}
 	row.Cells = slices.Concat([]ui.WatchCell{line, role, ledger}, v.vitalCells(w, b))
-	row.Cells = append(row.Cells, version, v.waitingCell(o.waiting[b.Balai]), lateCell(b.Late))
+	row.Cells = append(row.Cells, version, v.waitingCell(o.waitingFor(b), o.holdsUpReferrals(b)), lateCell(b.Late))
 	row.IsMissing = b.IsMissing()
 	needsCall := false
 	switch {
@@ -139,9 +139,9 @@ func (v *pageRequest) faultWords(o overview, b health.MemberHealth) string {
 	return i18n.Sentences(first.Title, first.Step, more)
 }
 
-func (v *pageRequest) waitingCell(n waitingReferrals) ui.WatchCell {
-	cell := ui.WatchCell{Text: cmp.Or(parts.CountUnlessZero(v.PageRequest, "watch.referrals", n.all), "–")}
-	if n.held > 0 {
+func (v *pageRequest) waitingCell(n int, isHeld bool) ui.WatchCell {
+	cell := ui.WatchCell{Text: cmp.Or(parts.CountUnlessZero(v.PageRequest, "watch.referrals", n), "–")}
+	if isHeld {
 		cell.Kind = ui.Bad
 	}
 	return cell

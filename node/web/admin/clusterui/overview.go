@@ -8,7 +8,6 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/domain/referral"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/sliceutil"
@@ -25,8 +24,15 @@ type overview struct {
 
 // waitingReferrals are the referrals of this balai that wait for one other.
 type waitingReferrals struct {
-	all  int
-	held int // by an outage
+	unsent int // the ledger does not have them yet
+	held   int // by an outage
+}
+
+// waitingFor counts the referrals of all balai that wait for one.
+func (o overview) waitingFor(b health.MemberHealth) int { return b.Waiting + o.waiting[b.Balai].unsent }
+
+func (o overview) holdsUpReferrals(b health.MemberHealth) bool {
+	return o.waiting[b.Balai].held > 0 || !b.Answers() && b.Waiting > 0
 }
 
 func (v *pageRequest) overviewOf(w health.ClusterHealth) overview {
@@ -50,7 +56,6 @@ func (v *pageRequest) countWaiting() (map[domain.BalaiCode]waitingReferrals, err
 		return nil, nil
 	}
 	const longestPage = 100
-	waitsHere := []referral.Cause{referral.CauseChecking, referral.CauseTrouble, referral.CauseUndecided, referral.CauseOurTurn}
 	counts := map[domain.BalaiCode]waitingReferrals{}
 	for cursor := ""; ; {
 		page, err := v.OpenHandoffs.OpenHandoffs(v.Ctx, v.By, cursor, longestPage)
@@ -59,8 +64,8 @@ func (v *pageRequest) countWaiting() (map[domain.BalaiCode]waitingReferrals, err
 		}
 		for _, h := range page.Items {
 			n := counts[h.Balai]
-			if !slices.Contains(waitsHere, h.Cause) {
-				n.all++
+			if h.Stage == "queued" {
+				n.unsent++
 			}
 			if h.Outage.Cause != "" {
 				n.held++

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/web"
@@ -77,7 +78,7 @@ func (v *pageRequest) showWorker(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(page.Items, func(e tasklist.TaskItem) bool { return e.Kind == tasklist.NoWorker || e.Kind == tasklist.WorkerLeft })
+	i := slices.IndexFunc(page.Items, func(e todo.TaskItem) bool { return e.Kind == tasklist.NoWorker || e.Kind == tasklist.WorkerLeft })
 	if i < 0 {
 		return v.Done("/", v.T("duty.has"))
 	}

@@ -11,6 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -58,7 +59,7 @@ func dutyBody(v *pageRequest, f *ui.Form, who []ui.Option, names map[domain.User
 					var templ_7745c5c3_Var3 string
 					templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(line)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/duty.templ`, Line: 17, Col: 13}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/duty.templ`, Line: 18, Col: 13}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 					if templ_7745c5c3_Err != nil {
@@ -139,7 +140,7 @@ func dutyBody(v *pageRequest, f *ui.Form, who []ui.Option, names map[domain.User
 // workerBody tells no more of a case than that it waits.
 //
 //go:noinline
-func workerBody(v *pageRequest, f *ui.Form, e tasklist.TaskItem, leads []ui.Option) templ.Component {
+func workerBody(v *pageRequest, f *ui.Form, e todo.TaskItem, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -264,7 +265,7 @@ func classesBody(v *pageRequest, page tasklist.TaskItems) templ.Component {
 						var templ_7745c5c3_Var11 string
 						templ_7745c5c3_Var11, templ_7745c5c3_Err = templ.JoinStringErrs(" ")
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/duty.templ`, Line: 60, Col: 11}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/duty.templ`, Line: 61, Col: 11}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var11))
 						if templ_7745c5c3_Err != nil {

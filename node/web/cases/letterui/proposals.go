@@ -9,7 +9,6 @@ import (
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/office/tasklist"
 	"serasi/node/referrals/programme"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -168,7 +167,7 @@ func (v *pageRequest) proposePeople() error {
 		return v.ShowFaults(f, err, v.proposalForm)
 	}
 	at := "/usulan/" + made[0].ID
-	notice := taskparts.SavedFor(v.PageRequest, v.Tasks, v.T("proposal.made"), tasklist.ProposalToSign, at)
+	notice := taskparts.SavedFor(v.PageRequest, v.Tasks, v.T("proposal.made"), programme.ProposalToSign, at)
 	return v.Done(at, notice)
 }
 

@@ -12,10 +12,11 @@ import (
 	"serasi/node/office/circular"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
-const path = "/edaran"
+const path = paths.Circulars
 
 // Deps are what these pages need.
 type Deps struct {
@@ -84,7 +85,7 @@ func fileName(c circular.Circular) string {
 	switch c.Kind {
 	case circular.Withdrawal:
 		ending = "txt"
-	case circular.Form:
+	case circular.Form, circular.Question:
 		ending = "json"
 	}
 	return fmt.Sprintf("edaran-%s-%d.%s", c.Name, c.Version, ending)
@@ -94,6 +95,9 @@ func fileName(c circular.Circular) string {
 func subject(v *web.PageRequest, c circular.Circular) string {
 	if c.Kind == circular.Withdrawal {
 		return v.T("circular.kind.withdrawal")
+	}
+	if c.Kind == circular.Question {
+		return v.T("circular.kind.question")
 	}
 	if !slices.Contains(circular.Kinds, c.Kind) {
 		return v.T("circular.kind.other", "version", c.Version)
@@ -128,6 +132,9 @@ func facts(v *web.PageRequest, c circular.CircularView) []ui.Fact {
 	if !c.Arrived.IsZero() {
 		all = append(all, ui.Fact{Label: v.T("circular.arrived"), Value: i18n.Time(v.Ctx, c.Arrived)})
 	}
+	if c.Reach != nil {
+		all = append(all, reachFacts(v, *c.Reach)...)
+	}
 	if c.Form != nil {
 		all = append(all, ui.Fact{Label: v.T("circular.form.from"), Value: lawDay(v, c.Form.From)})
 	}
@@ -135,6 +142,18 @@ func facts(v *web.PageRequest, c circular.CircularView) []ui.Fact {
 		all = append(all, ui.Fact{Label: v.T("circular.form.used"), Value: whoseVersion(v, c.InUse), Href: "/formulir"})
 	}
 	return all
+}
+
+func reachFacts(v *web.PageRequest, r circular.CircularReach) (facts []ui.Fact) {
+	add := func(label string, codes []domain.BalaiCode) {
+		if len(codes) > 0 {
+			facts = append(facts, ui.Fact{Label: label, Value: spoken(v, codes)})
+		}
+	}
+	add(v.T("circular.reach.have", "n", len(r.Have)), r.Have)
+	add(v.T("circular.reach.lack"), r.Lack)
+	add(v.T("circular.reach.unknown"), r.Unknown)
+	return facts
 }
 
 func whoseVersion(v *web.PageRequest, ref forms.Ref) string {

@@ -96,6 +96,9 @@ func (v *pageRequest) tablesPage() error {
 }
 
 func (v *pageRequest) showTables(f *ui.Form) error {
+	if err := domain.JoinFieldErrors(v.month().Check()...); err != nil {
+		return err
+	}
 	c, err := v.National.Country(v.Ctx, v.By, v.month())
 	if err != nil {
 		return err

@@ -13,6 +13,8 @@ import (
 	"serasi/node/office/report/national"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
+	"serasi/node/web/parts/reportparts"
 	"serasi/node/web/ui"
 )
 
@@ -24,7 +26,9 @@ func (v *pageRequest) monthOnly(m report.Month) string {
 	return i18n.Of(v.Ctx).Month(first.Month())
 }
 
-func (v *pageRequest) monthName(m report.Month) string { return v.monthOnly(m) + " " + string(m[:4]) }
+func (v *pageRequest) monthName(m report.Month) string { return reportparts.MonthName(v.Ctx, m) }
+
+func (p sheet) isMonth() bool { return p.Month.Length() == report.OneMonth }
 
 func (v *pageRequest) number(n int) string { return i18n.Of(v.Ctx).Int(n) }
 
@@ -80,11 +84,23 @@ func (v *pageRequest) heading(p sheet) string {
 	return v.T("national.head.least", "month", month, "people", v.number(n))
 }
 
-// monthChips lead to the months around this one.
+// monthChips lead to the months around this one, and to its quarter and year. Those of a year lead to its quarters.
 func (v *pageRequest) monthChips(p sheet) (chips []ui.NavItem) {
-	months := slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(p.Months), p.Month))))
-	at := slices.Index(months, p.Month)
-	for _, m := range months[max(0, at-2):min(len(months), at+3)] {
+	var periods []report.Period
+	for _, m := range p.Month.Months() {
+		first, _ := m.Bounds(time.UTC)
+		periods = append(periods, report.PeriodOf(first, report.OneQuarter))
+	}
+	periods = append(slices.Compact(periods), report.Period(p.Month[:4]))
+	switch p.Month.Length() {
+	case report.OneMonth:
+		months := slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(p.Months), p.Month))))
+		at := slices.Index(months, p.Month)
+		periods = slices.Concat(months[max(0, at-2):min(len(months), at+3)], periods)
+	case report.OneQuarter:
+		periods = slices.Concat(p.Month.Months(), periods)
+	}
+	for _, m := range periods {
 		chips = append(chips, ui.NavItem{Href: monthPath(m, ""), Label: v.monthName(m), Current: m == p.Month})
 	}
 	return chips
@@ -98,10 +114,19 @@ func flowIsExact(f national.Figures) bool {
 	return !slices.ContainsFunc(flowCodes, func(code string) bool { return f[code].Least })
 }
 
+// addsUp is also false of a period in which a month does not begin where the one before ended.
+func (p sheet) addsUp() bool {
+	f := p.Total.Figures
+	return flowIsExact(f) && f[national.Opening].N+f[national.In].N-f[national.Out].N == f[national.Closing].N
+}
+
 func (v *pageRequest) terms(p sheet) (terms []ui.Term) {
 	labels := []string{v.T("national.sum.opening"), v.T("report.sum.in"), v.T("report.sum.out"), v.T("national.sum.closing", "n", p.Total.Counted)}
+	if !p.isMonth() {
+		labels[0], labels[3] = v.T("national.period.opening"), v.T("national.period.closing", "n", p.Total.Counted)
+	}
 	signs := []string{"", "+ ", "− ", "= "}
-	if !flowIsExact(p.Total.Figures) {
+	if !p.addsUp() {
 		clear(signs)
 	}
 	for i, code := range flowCodes {
@@ -131,6 +156,9 @@ func (v *pageRequest) trend(p sheet) (spoken string, columns []ui.Bar) {
 // sumNote says why the headline's figures do not add up, and why the last bar differs from them.
 func (v *pageRequest) sumNote(p sheet) string {
 	inexact := v.WordsIf(!flowIsExact(p.Total.Figures), "national.sum.inexact")
+	if !p.isMonth() {
+		inexact = i18n.Sentences(inexact, v.T("national.period.about"))
+	}
 	if len(p.Trend) < 2 {
 		return inexact
 	}
@@ -223,6 +251,9 @@ func dialled(phone string) string {
 
 // lastMonth returns the figures of the month before, if they are of the same balai.
 func (p sheet) lastMonth() national.Figures {
+	if !p.isMonth() {
+		return nil
+	}
 	if n := len(p.Trend); n > 1 && p.TrendBalai == p.Total.Counted {
 		return p.Trend[n-2].Figures
 	}
@@ -260,7 +291,8 @@ func (v *pageRequest) routes(p sheet) (caption, note string, rows []ui.Share) {
 	rest := moved.N
 	for i, r := range p.Routes {
 		if i < mostRoutes || p.paper {
-			rows = append(rows, ui.Share{Label: v.T("national.route", "from", shortName(r.From), "to", shortName(r.To)), Amount: ui.Amount{Value: r.People}})
+			people := v.amount(national.Figures{national.Moved: {N: r.People, Least: r.Least}}, national.Moved)
+			rows = append(rows, ui.Share{Label: v.T("national.route", "from", shortName(r.From), "to", shortName(r.To)), Amount: people})
 			rest -= r.People
 		}
 	}
@@ -331,6 +363,9 @@ func (v *pageRequest) remarks(b national.CountryBalai) string {
 	if b.Jumps {
 		said = append(said, v.T("national.jumps"))
 	}
+	if len(b.Lacks) > 0 {
+		said = append(said, v.N("national.period.lacks", len(b.Lacks)))
+	}
 	return i18n.Dotted(said...)
 }
 
@@ -359,10 +394,14 @@ func (v *pageRequest) moreLinks(p sheet) []ui.NavItem {
 	links := []ui.NavItem{
 		{Href: monthPath(p.Month, "?semua=1"), Label: v.T("report.unfold")},
 		{Href: monthPath(p.Month, "/unduh?bentuk=csv"), Label: v.T("report.csv")},
-		{Href: monthPath(p.Month, "/unduh?bentuk=json"), Label: v.T("national.proof")},
 	}
+	if !p.isMonth() {
+		return links
+	}
+	links = append(links, ui.NavItem{Href: monthPath(p.Month, "/unduh?bentuk=json"), Label: v.T("national.proof")})
 	if v.May(domain.SignReport) {
 		links = append(links,
+			ui.NavItem{Href: paths.Answers, Label: v.T("answers.nav")},
 			ui.NavItem{Href: monthPath(p.Month, "/ralat"), Label: v.T("national.own.go")},
 			ui.NavItem{Href: monthPath(p.Month, "/tabel"), Label: v.T("national.tables.go")})
 	} else if slices.ContainsFunc(p.Balai, national.CountryBalai.WasEntered) {
@@ -372,7 +411,7 @@ func (v *pageRequest) moreLinks(p sheet) []ui.NavItem {
 }
 
 func (v *pageRequest) gapActs(p sheet) []ui.Act {
-	if !v.May(domain.SignReport) {
+	if !v.May(domain.SignReport) || !p.isMonth() {
 		return nil
 	}
 	if slices.ContainsFunc(gapsOf(p), func(b national.CountryBalai) bool { return b.ID == string(v.Balai) && !b.Before }) {

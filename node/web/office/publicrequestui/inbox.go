@@ -206,7 +206,7 @@ func (v *pageRequest) itemGroups(b boxView) (groups []itemGroup) {
 // itemStatus says how far something is, unless it just waits for its first answer.
 func (v *pageRequest) itemStatus(it inbox.Item) string {
 	switch it.Kind {
-	case tasklist.RequestWaits, tasklist.RequestComplains, tasklist.OwedToPartner + partnerintake.OwesAnswer:
+	case publicrequest.RequestWaits, publicrequest.RequestComplains, partnerintake.OwedToPartner + partnerintake.OwesAnswer:
 		return ""
 	case tasklist.ToAnswer:
 		if it.Status == "offered" {

@@ -5,6 +5,7 @@ import (
 	"net/url"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web"
 	"serasi/node/web/parts"
@@ -28,13 +29,13 @@ func groupPath(group, key string) string {
 }
 
 // leadsToNext reports whether a task ends with a form after which the user is free for the next.
-func leadsToNext(e tasklist.TaskItem) bool {
-	return !e.Acknowledge && !e.Secret && !tasklist.KindOf(e.Kind).LeadsOn
+func leadsToNext(e todo.TaskItem) bool {
+	return !e.Acknowledge && !e.Secret && !tasklist.KindOf(e).LeadsOn
 }
 
 // linkInGroup opens the form of the first task. Saving leads to the second, so a task that was skipped stays skipped.
 // Without a second it leads to what is left of the group.
-func linkInGroup(group string, tasks []tasklist.TaskItem) string {
+func linkInGroup(group string, tasks []todo.TaskItem) string {
 	then := groupPath(group, "")
 	if len(tasks) > 1 {
 		then = groupPath(group, tasks[1].Key)
@@ -66,7 +67,7 @@ func (v *pageRequest) showMoreTasks() error {
 	return v.Present(err, ui.PageProps{Title: v.T("today.title")}, moreTasksBody(v, q, page))
 }
 
-func (v *pageRequest) listTitle(q tasklist.TaskQuery, first tasklist.TaskItem) string {
+func (v *pageRequest) listTitle(q tasklist.TaskQuery, first todo.TaskItem) string {
 	switch {
 	case q.Group == tasklist.GroupNews:
 		return v.T("today.section.information")
@@ -77,7 +78,7 @@ func (v *pageRequest) listTitle(q tasklist.TaskQuery, first tasklist.TaskItem) s
 }
 
 // listLine is the line of the first task.
-func (v *pageRequest) listLine(group string, tasks []tasklist.TaskItem) (string, ui.LineProps) {
+func (v *pageRequest) listLine(group string, tasks []todo.TaskItem) (string, ui.LineProps) {
 	if group == tasklist.GroupNews {
 		return v.newsLine(tasks[0])
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/format"
@@ -19,7 +20,7 @@ func rowsOf(day tasklist.Day, part tasklist.Part) []tasklist.DayRow {
 
 // headingKind is red only above somebody in danger.
 func headingKind(rows []tasklist.DayRow, own ownDay) string {
-	inDanger := func(row tasklist.DayRow) bool { return row.Tasks[0].AtRisk || row.Tasks[0].IsDanger() }
+	inDanger := func(row tasklist.DayRow) bool { return row.Tasks[0].AtRisk || tasklist.IsDanger(row.Tasks[0]) }
 	if len(own.atRisk) > 0 || slices.ContainsFunc(rows, inDanger) {
 		return ui.Urgent
 	}
@@ -28,7 +29,7 @@ func headingKind(rows []tasklist.DayRow, own ownDay) string {
 
 func hasSuggestion(rows []tasklist.DayRow, workers []tasklist.Carer) bool {
 	return slices.ContainsFunc(rows, func(row tasklist.DayRow) bool {
-		return row.Group == "" && slices.ContainsFunc(row.Tasks, func(e tasklist.TaskItem) bool {
+		return row.Group == "" && slices.ContainsFunc(row.Tasks, func(e todo.TaskItem) bool {
 			_, found := suggestedWorker(e, workers)
 			return found
 		})
@@ -36,13 +37,13 @@ func hasSuggestion(rows []tasklist.DayRow, workers []tasklist.Carer) bool {
 }
 
 // staysInSight reports whether a person's further task is shown without a click.
-func (v *pageRequest) staysInSight(e tasklist.TaskItem) bool {
+func (v *pageRequest) staysInSight(e todo.TaskItem) bool {
 	routine := strings.HasPrefix(e.Kind, tasklist.IsDue) || e.Kind == tasklist.Resting
-	return !routine || e.IsDanger() || e.Urgency != "" || !e.At.IsZero() && v.DaysUntil(e.At) == 0
+	return !routine || tasklist.IsDanger(e) || e.Urgency != "" || !e.At.IsZero() && v.DaysUntil(e.At) == 0
 }
 
 // kindTitle says what all tasks of e's group have in common.
-func (v *pageRequest) kindTitle(e tasklist.TaskItem) string { return v.Code("errand", e.Kind) }
+func (v *pageRequest) kindTitle(e todo.TaskItem) string { return v.Code("errand", e.Kind) }
 
 // foldedLine stands for many tasks of one kind. Its title lists them, and its button starts with the first.
 func (v *pageRequest) foldedLine(row tasklist.DayRow) (string, ui.LineProps) {
@@ -64,7 +65,7 @@ func (v *pageRequest) foldedLine(row tasklist.DayRow) (string, ui.LineProps) {
 }
 
 func (v *pageRequest) namesIn(row tasklist.DayRow) string {
-	all := sliceutil.Map(row.Tasks, func(e tasklist.TaskItem) string { return cmp.Or(e.Name, e.Number) })
+	all := sliceutil.Map(row.Tasks, func(e todo.TaskItem) string { return cmp.Or(e.Name, e.Number) })
 	names := format.JoinNonEmpty(slices.Compact(all)...)
 	switch rest := row.Count - len(row.Tasks); {
 	case names == "" && row.Tasks[0].Secret:

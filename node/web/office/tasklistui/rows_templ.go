@@ -12,6 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
@@ -154,7 +155,7 @@ func foldedRow(v *pageRequest, row tasklist.DayRow) templ.Component {
 // personRow takes assisted from a profession's own list. For other users it is empty.
 //
 //go:noinline
-func personRow(v *pageRequest, tasks []tasklist.TaskItem, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
+func personRow(v *pageRequest, tasks []todo.TaskItem, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -206,7 +207,7 @@ func personRow(v *pageRequest, tasks []tasklist.TaskItem, assisted caseload.Assi
 }
 
 //go:noinline
-func furtherTasks(v *pageRequest, tasks []tasklist.TaskItem, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
+func furtherTasks(v *pageRequest, tasks []todo.TaskItem, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -223,7 +224,7 @@ func furtherTasks(v *pageRequest, tasks []tasklist.TaskItem, assisted caseload.A
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		folded := sliceutil.Filter(tasks, func(e tasklist.TaskItem) bool { return !v.staysInSight(e) })
+		folded := sliceutil.Filter(tasks, func(e todo.TaskItem) bool { return !v.staysInSight(e) })
 		templ_7745c5c3_Err = otherTasks(v, sliceutil.Filter(tasks, v.staysInSight), workers).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -259,7 +260,7 @@ func furtherTasks(v *pageRequest, tasks []tasklist.TaskItem, assisted caseload.A
 }
 
 //go:noinline
-func dangersOf(v *pageRequest, e tasklist.TaskItem) templ.Component {
+func dangersOf(v *pageRequest, e todo.TaskItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -287,7 +288,7 @@ func dangersOf(v *pageRequest, e tasklist.TaskItem) templ.Component {
 }
 
 //go:noinline
-func otherTasks(v *pageRequest, tasks []tasklist.TaskItem, workers []tasklist.Carer) templ.Component {
+func otherTasks(v *pageRequest, tasks []todo.TaskItem, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -570,7 +571,7 @@ func backlogTable(v *pageRequest, caption string, workers []tasklist.Carer) temp
 						var templ_7745c5c3_Var23 string
 						templ_7745c5c3_Var23, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Of(ctx).Int(w.Cases))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `office/tasklistui/rows.templ`, Line: 127, Col: 33}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `office/tasklistui/rows.templ`, Line: 128, Col: 33}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var23))
 						if templ_7745c5c3_Err != nil {

@@ -3,6 +3,7 @@ package tasklistui
 import (
 	"context"
 
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -13,7 +14,7 @@ import (
 func Tasks(index *tasklist.Index) web.Tasks { return taskparts.Source{Index: index} }
 
 // TaskWords says who waits and for what, and then what it is about, for the command line.
-func TaskWords(ctx context.Context, e tasklist.TaskItem) (what, about string) {
+func TaskWords(ctx context.Context, e todo.TaskItem) (what, about string) {
 	what = i18n.Code(ctx, "errand", e.Kind)
 	balai, more := i18n.Balai(ctx, e.Balai), e.Words
 	switch {

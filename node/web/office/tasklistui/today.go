@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/staffing"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/web"
@@ -89,7 +90,7 @@ func (v *pageRequest) laterTasks(day tasklist.Day) ([]care.Due, error) {
 		return nil, nil
 	}
 	hasRow := casesWithRow(day)
-	next, err := v.Care.NextTasks(v.Ctx, v.By, v.Today().Plus(tasklist.DaysAhead), room)
+	next, err := v.Care.NextTasks(v.Ctx, v.By, v.Today().Plus(todo.DaysAhead), room)
 	var later []care.Due
 	for _, d := range next {
 		if !hasRow[d.Case] {
@@ -132,7 +133,7 @@ func (v *pageRequest) dayLead(day tasklist.Day, chores int) string {
 }
 
 // taskItemLine names who waits first: that is what a caseworker looks for.
-func (v *pageRequest) taskItemLine(e tasklist.TaskItem, workers []tasklist.Carer) (title string, p ui.LineProps) {
+func (v *pageRequest) taskItemLine(e todo.TaskItem, workers []tasklist.Carer) (title string, p ui.LineProps) {
 	p = ui.LineProps{
 		Href: e.Page(),
 		Note: cmp.Or(v.YearsOld(e.Age), e.Number),
@@ -160,13 +161,13 @@ func (v *pageRequest) taskItemLine(e tasklist.TaskItem, workers []tasklist.Carer
 	if e.Missed || e.Urgency == domain.Within24h {
 		p.Act = p.Act.Filled()
 	}
-	p.Danger = p.Late && e.IsDanger()
+	p.Danger = p.Late && tasklist.IsDanger(e)
 	p.TagKind, p.Tag = v.taskTag(e)
 	return title, p
 }
 
 // taskTag is short, because the row has its own deadline. A task with Dangers names them in a sentence instead.
-func (v *pageRequest) taskTag(e tasklist.TaskItem) (kind, text string) {
+func (v *pageRequest) taskTag(e todo.TaskItem) (kind, text string) {
 	switch {
 	case e.AtRisk && len(e.Dangers) == 0:
 		return ui.Urgent, v.T("danger.tag")
@@ -182,7 +183,7 @@ func (v *pageRequest) taskTag(e tasklist.TaskItem) (kind, text string) {
 
 // suggestedWorker is whoever has the least to do in the unit of a case without a worker. A secret
 // case gets no suggestion: its worker will read it, so somebody must choose.
-func suggestedWorker(e tasklist.TaskItem, workers []tasklist.Carer) (tasklist.Carer, bool) {
+func suggestedWorker(e todo.TaskItem, workers []tasklist.Carer) (tasklist.Carer, bool) {
 	inUnit := slices.DeleteFunc(slices.Clone(workers), func(w tasklist.Carer) bool { return e.Unit != "" && w.Unit != e.Unit })
 	if e.Version == 0 || len(inUnit) == 0 {
 		return tasklist.Carer{}, false
@@ -240,11 +241,11 @@ func (v *pageRequest) graveFindings() []health.Finding {
 	return slices.DeleteFunc(slices.Clone(c.Findings), func(a health.Finding) bool { return a.Severity != health.Grave })
 }
 
-func (v *pageRequest) newsLine(e tasklist.TaskItem) (title string, p ui.LineProps) {
+func (v *pageRequest) newsLine(e todo.TaskItem) (title string, p ui.LineProps) {
 	return v.newsWords(e), ui.LineProps{Href: e.Form, Note: e.Number, WhenNote: v.NearMoment(e.Since), Act: taskparts.Button(v.PageRequest, e)}
 }
 
-func (v *pageRequest) newsWords(e tasklist.TaskItem) string {
+func (v *pageRequest) newsWords(e todo.TaskItem) string {
 	if e.Kind == tasklist.NewsRegistered && e.Words == "" {
 		return v.T("news.unassigned", "name", i18n.Stored(v.Ctx, e.Name))
 	}

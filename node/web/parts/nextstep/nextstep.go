@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/staffing"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -58,42 +59,42 @@ func (t Todo) Act(unfolds bool) ui.Act {
 	return ui.GoTo(t.Href, t.Button).Filled()
 }
 
-func IsWaitedFor(v *web.PageRequest, e tasklist.TaskItem) bool {
+func IsWaitedFor(v *web.PageRequest, e todo.TaskItem) bool {
 	hasRole := func(r domain.Role) bool { return slices.Contains(v.By.Roles, r) }
 	return slices.Contains(e.Users, v.By.User) || slices.ContainsFunc(e.Roles, hasRole)
 }
 
-func TaskTodo(v *web.PageRequest, formService *caseload.Forms, dir *directory.Directory, f web.CaseFile, e tasklist.TaskItem) Todo {
+func TaskTodo(v *web.PageRequest, formService *caseload.Forms, dir *directory.Directory, f web.CaseFile, e todo.TaskItem) Todo {
 	names := sliceutil.Map(e.Users, func(u domain.UserID) string { return f.Names[u] })
 	names = append(names, parts.Codes(v, "role", sliceutil.Strings(e.Roles))...)
-	todo := Todo{What: taskparts.TaskWhat(v, e), Detail: taskparts.TaskDetail(v, dir, e), Button: v.T("front.open"), TagKind: ui.Wait}
-	todo.Detail = i18n.Dotted(todo.Detail, v.TOf("front.waitsfor", "who", format.JoinNonEmpty(names...)))
+	step := Todo{What: taskparts.TaskWhat(v, e), Detail: taskparts.TaskDetail(v, dir, e), Button: v.T("front.open"), TagKind: ui.Wait}
+	step.Detail = i18n.Dotted(step.Detail, v.TOf("front.waitsfor", "who", format.JoinNonEmpty(names...)))
 	if IsWaitedFor(v, e) {
-		todo.Button = taskparts.TaskAct(v, e)
+		step.Button = taskparts.TaskAct(v, e)
 	}
-	if todo.Tag, _ = taskparts.TaskWhen(v, e); taskparts.IsLate(v, e) {
-		todo.TagKind = ui.Bad
-		if e.IsDanger() {
-			todo.TagKind = ui.Urgent
+	if step.Tag, _ = taskparts.TaskWhen(v, e); taskparts.IsLate(v, e) {
+		step.TagKind = ui.Bad
+		if tasklist.IsDanger(e) {
+			step.TagKind = ui.Urgent
 		}
 	}
 	if path := e.Page(); v.OpensUnder(f, path) && path != v.CasePath() {
-		todo.Href = path
+		step.Href = path
 	}
 	if e.Kind == tasklist.ToFillSection && !IsWaitedFor(v, e) { // its page is hers alone
-		todo.What, todo.Href = v.T("ask.waiting", "name", format.JoinNonEmpty(names...)), v.CasePath("asesmen")
-		todo.Detail = ""
+		step.What, step.Href = v.T("ask.waiting", "name", format.JoinNonEmpty(names...)), v.CasePath("asesmen")
+		step.Detail = ""
 	}
-	if sheet, isForm := strings.CutPrefix(todo.Href, v.CasePath("formulir")+"/"); isForm && f.MayAdd() && !strings.ContainsAny(sheet, "/?#") {
-		todo.Form = func() (templ.Component, error) { return formparts.ShortSheet(v, formService, f, sheet) }
+	if sheet, isForm := strings.CutPrefix(step.Href, v.CasePath("formulir")+"/"); isForm && f.MayAdd() && !strings.ContainsAny(sheet, "/?#") {
+		step.Form = func() (templ.Component, error) { return formparts.ShortSheet(v, formService, f, sheet) }
 	}
-	if todo.Href != "" && IsWaitedFor(v, e) {
-		todo.Href = taskparts.Link(v, e)
+	if step.Href != "" && IsWaitedFor(v, e) {
+		step.Href = taskparts.Link(v, e)
 		if e.Acknowledge {
-			todo.Press, todo.Besides = taskparts.Button(v, e), []ui.NavItem{{Href: e.Form, Label: v.T("front.open")}}
+			step.Press, step.Besides = taskparts.Button(v, e), []ui.NavItem{{Href: e.Form, Label: v.T("front.open")}}
 		}
 	}
-	return todo
+	return step
 }
 
 // StageTodo is the work that takes the case on.
@@ -101,21 +102,21 @@ func StageTodo(v *web.PageRequest, careService *caseload.Care, accounts *access.
 	if f.RefersNext() {
 		return referTodo(v, f)
 	}
-	todo := workTodo(v, careService, accounts, f)
-	todo.What = taskparts.StageWork(v, f)
+	step := workTodo(v, careService, accounts, f)
+	step.What = taskparts.StageWork(v, f)
 	// The decision to serve is assumed, so it is listed only where somebody decided otherwise.
 	assumed := func(m domain.Milestone) bool { return m == domain.ToBeServed && f.Reached[m] }
 	if !f.Reached[f.Next] && f.NextOf == f.Case.Stage {
-		todo.Needs = domain.Missing(f.Case, min(f.Case.Stage+1, domain.Termination), assumed)
+		step.Needs = domain.Missing(f.Case, min(f.Case.Stage+1, domain.Termination), assumed)
 	}
 	if i := slices.IndexFunc(f.Dues, func(d care.Due) bool { return d.Kind == care.DueStage }); i >= 0 {
-		todo.Day = v.T("front.deadline", "day", i18n.ShortDate(v.Ctx, f.Dues[i].Due.In(v.Zone)))
-		todo.TagKind, todo.Tag = taskparts.Lateness(v, f.Dues[i])
+		step.Day = v.T("front.deadline", "day", i18n.ShortDate(v.Ctx, f.Dues[i].Due.In(v.Zone)))
+		step.TagKind, step.Tag = taskparts.Lateness(v, f.Dues[i])
 	}
 	if !f.MayEdit() {
-		todo.Href, todo.OtherWays, todo.Besides = "", nil, nil
+		step.Href, step.OtherWays, step.Besides = "", nil, nil
 	}
-	return todo
+	return step
 }
 
 func workTodo(v *web.PageRequest, careService *caseload.Care, accounts *access.Accounts, f web.CaseFile) Todo {
@@ -125,60 +126,60 @@ func workTodo(v *web.PageRequest, careService *caseload.Care, accounts *access.A
 	case f.NextOf >= domain.Implementation && f.Next != domain.Agreed:
 		return serviceTodo(v, careService, f)
 	}
-	todo := Todo{Button: v.T("next.open." + string(f.Next))}
+	step := Todo{Button: v.T("next.open." + string(f.Next))}
 	withReason := []ui.NavItem{{Href: v.CasePath("tahap"), Label: v.T("next.impossible")}}
 	switch f.Next {
 	case domain.RapidAssessed:
-		leadToForm(v, f, &todo, forms.Rapid)
+		leadToForm(v, f, &step, forms.Rapid)
 	case domain.Assessed, domain.FourDomains:
-		leadToForm(v, f, &todo, forms.Assessment)
-		askBeforeSigning(v, f, &todo)
+		leadToForm(v, f, &step, forms.Assessment)
+		askBeforeSigning(v, f, &step)
 	case domain.ToBeServed:
-		todo.Href = v.CasePath("rujuk")
-		todo.OtherWays = []ui.NavItem{
+		step.Href = v.CasePath("rujuk")
+		step.OtherWays = []ui.NavItem{
 			{Href: v.CasePath("selesai"), Label: v.T("care.settle")}, {Href: v.CasePath("rencana") + "#formulir", Label: v.T("next.decide")},
 		}
 	case domain.Agreed:
-		todo.Href, todo.OtherWays = v.CasePath("persetujuan")+"?hal="+domain.ForProcessing, withReason
-		todo.Form = func() (templ.Component, error) { return AgreementInPlace(v) }
+		step.Href, step.OtherWays = v.CasePath("persetujuan")+"?hal="+domain.ForProcessing, withReason
+		step.Form = func() (templ.Component, error) { return AgreementInPlace(v) }
 	case domain.Conferred:
-		todo.Href, todo.OtherWays = v.CasePath("konferensi", "baru"), withReason
-		todo.Form = func() (templ.Component, error) { return careparts.ConferenceInPlace(v, accounts, f) }
+		step.Href, step.OtherWays = v.CasePath("konferensi", "baru"), withReason
+		step.Form = func() (templ.Component, error) { return careparts.ConferenceInPlace(v, accounts, f) }
 	case domain.TeamHeard:
-		todo.OtherWays = withReason
-		colleagueTodo(v, f, &todo)
+		step.OtherWays = withReason
+		colleagueTodo(v, f, &step)
 	default:
-		todo.Href = v.CasePath("rencana", "tujuan")
-		todo.Form = func() (templ.Component, error) { return careparts.PlanInPlace(v, careService) }
+		step.Href = v.CasePath("rencana", "tujuan")
+		step.Form = func() (templ.Component, error) { return careparts.PlanInPlace(v, careService) }
 	}
 	if f.Reached[f.Next] { // the case was taken back, and the work is to be done anew
-		todo.Detail, todo.OtherWays = v.T("next.anew"), []ui.NavItem{{Href: v.CasePath("tahap"), Label: v.T("next.asitis")}}
+		step.Detail, step.OtherWays = v.T("next.anew"), []ui.NavItem{{Href: v.CasePath("tahap"), Label: v.T("next.asitis")}}
 	}
-	return todo
+	return step
 }
 
-// leadToForm has todo open the questions of a form. One that is signed already is begun again.
-func leadToForm(v *web.PageRequest, f web.CaseFile, todo *Todo, code string) {
-	todo.Href = v.CasePath("formulir", code)
+// leadToForm has step open the questions of a form. One that is signed already is begun again.
+func leadToForm(v *web.PageRequest, f web.CaseFile, step *Todo, code string) {
+	step.Href = v.CasePath("formulir", code)
 	if f.Reached[f.Next] || f.Next == domain.FourDomains {
-		todo.Press = ui.PostTo(v.CasePath("formulir"), todo.Button, "form", code)
+		step.Press = ui.PostTo(v.CasePath("formulir"), step.Button, "form", code)
 	}
 }
 
 // askBeforeSigning puts the request to a psychologist before the assessment. Her section cannot be added to
 // a signed sheet, which would have to be begun and signed again.
-func askBeforeSigning(v *web.PageRequest, f web.CaseFile, todo *Todo) {
+func askBeforeSigning(v *web.PageRequest, f web.CaseFile, step *Todo) {
 	isPsychologist := func(c domain.Colleague) bool {
 		return c.ID != v.By.User && slices.Contains(c.Roles, staffing.Psychologist)
 	}
-	asked := slices.ContainsFunc(taskparts.InCase(f), func(e tasklist.TaskItem) bool { return strings.HasPrefix(e.Kind, "section ") })
+	asked := slices.ContainsFunc(taskparts.InCase(f), func(e todo.TaskItem) bool { return strings.HasPrefix(e.Kind, "section ") })
 	if asked || f.Reached[domain.Assessed] || f.Reached[domain.TeamHeard] || !slices.ContainsFunc(f.Colleagues, isPsychologist) {
 		return
 	}
-	*todo = Todo{
+	*step = Todo{
 		Detail: v.T("next.askfirst"),
 		Href:   v.CasePath("asesmen") + "?minta=1#rekan", Button: v.T("next.open.team"),
-		OtherWays: []ui.NavItem{{Href: todo.Href, Label: v.T("next.withoutasking")}},
+		OtherWays: []ui.NavItem{{Href: step.Href, Label: v.T("next.withoutasking")}},
 	}
 }
 
@@ -190,14 +191,14 @@ func serviceTodo(v *web.PageRequest, careService *caseload.Care, f web.CaseFile)
 	if !f.Reached[domain.PlanApproved] { // an imported client, whose services began long ago
 		return Todo{Href: v.CasePath("layanan", "baru"), Button: v.T("next.open.service")}
 	}
-	todo := Todo{Href: v.CasePath("layanan") + "#tujuan", Button: v.T("next.open.service")}
-	if todo.Form = func() (templ.Component, error) { return servicesInPlace(v, careService) }; !f.Days[domain.Served].IsZero() {
-		todo.Besides = []ui.NavItem{{Href: v.CasePath("konferensi", "baru"), Label: v.T("next.open.review")}}
+	step := Todo{Href: v.CasePath("layanan") + "#tujuan", Button: v.T("next.open.service")}
+	if step.Form = func() (templ.Component, error) { return servicesInPlace(v, careService) }; !f.Days[domain.Served].IsZero() {
+		step.Besides = []ui.NavItem{{Href: v.CasePath("konferensi", "baru"), Label: v.T("next.open.review")}}
 	}
 	if f.Case.Stage == domain.Monitoring {
-		todo.Besides = append(todo.Besides, ui.NavItem{Href: v.CasePath("terminasi"), Label: v.T("front.end")})
+		step.Besides = append(step.Besides, ui.NavItem{Href: v.CasePath("terminasi"), Label: v.T("front.end")})
 	}
-	return todo
+	return step
 }
 
 // servicesInPlace are the open goals, each with the one click that records its service.
@@ -214,19 +215,19 @@ func servicesInPlace(v *web.PageRequest, careService *caseload.Care) (templ.Comp
 }
 
 // colleagueTodo is the step of hearing another profession: to ask, or to wait for whoever was asked.
-func colleagueTodo(v *web.PageRequest, f web.CaseFile, todo *Todo) {
-	todo.Href = v.CasePath("asesmen") + "?minta=1"
-	isSection := func(e tasklist.TaskItem) bool { return e.Kind == tasklist.ToFillSection }
+func colleagueTodo(v *web.PageRequest, f web.CaseFile, step *Todo) {
+	step.Href = v.CasePath("asesmen") + "?minta=1"
+	isSection := func(e todo.TaskItem) bool { return e.Kind == tasklist.ToFillSection }
 	if e, asked := domain.First(taskparts.InCase(f), isSection); asked && len(e.Users) > 0 {
-		todo.Detail = v.T("ask.waiting", "name", f.Names[e.Users[0]])
-		todo.Href, todo.Button = v.CasePath("asesmen"), v.T("today.act.section")
+		step.Detail = v.T("ask.waiting", "name", f.Names[e.Users[0]])
+		step.Href, step.Button = v.CasePath("asesmen"), v.T("today.act.section")
 	}
 }
 
 func referTodo(v *web.PageRequest, f web.CaseFile) Todo {
-	todo := Todo{What: taskparts.StageWork(v, f), Detail: v.T("path.next.more"), Button: v.T("care.settle")}
+	step := Todo{What: taskparts.StageWork(v, f), Detail: v.T("path.next.more"), Button: v.T("care.settle")}
 	if f.MayEdit() {
-		todo.Href = v.CasePath("selesai")
+		step.Href = v.CasePath("selesai")
 	}
-	return todo
+	return step
 }

@@ -13,11 +13,14 @@ import (
 // Pages of the staff.
 const (
 	AssignCases   = "/kasus/tugaskan" // takes the cases that were ticked in a list
+	Answers       = "/tanya-balai"    // questions to all balai
 	Assisted      = "/dampingan"
 	Certificate   = "/sertifikat"
 	ClusterHealth = "/pantau"
 	Dispatch      = "/ekspedisi"
 	FieldVisit    = "/lapangan"
+	Flows         = "/arus" // the handoffs between all balai
+	Circulars     = "/edaran"
 	Inbox         = "/kotak"
 	Notices       = "/telusur" // the board of tracing notices
 	Questions     = "/pertanyaan"

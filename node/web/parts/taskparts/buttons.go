@@ -2,21 +2,22 @@ package taskparts
 
 import (
 	"serasi/node/domain/care"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web"
 	"serasi/node/web/ui"
 )
 
 // Link leads to the form that ends a task, and from there back to this page.
-func Link(v *web.PageRequest, e tasklist.TaskItem) string {
-	if e.Acknowledge || tasklist.KindOf(e.Kind).LeadsOn {
+func Link(v *web.PageRequest, e todo.TaskItem) string {
+	if e.Acknowledge || tasklist.KindOf(e).LeadsOn {
 		return e.Form
 	}
 	return v.TaskLink(e.Form, e.Key)
 }
 
 // Button ends a task, or opens the form that does.
-func Button(v *web.PageRequest, e tasklist.TaskItem) ui.Act {
+func Button(v *web.PageRequest, e todo.TaskItem) ui.Act {
 	if !e.Acknowledge {
 		return ui.GoTo(Link(v, e), TaskAct(v, e))
 	}
@@ -34,5 +35,5 @@ func DueLink(v *web.PageRequest, d care.Due) string {
 
 // DueLabel is the label of the button that leads to DueLink.
 func DueLabel(v *web.PageRequest, d care.Due) string {
-	return TaskAct(v, tasklist.TaskItem{Kind: tasklist.IsDue + " " + d.Kind})
+	return TaskAct(v, todo.TaskItem{Kind: tasklist.IsDue + " " + d.Kind})
 }

@@ -2,6 +2,7 @@ package taskparts
 
 import (
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -10,7 +11,7 @@ import (
 )
 
 // holdDetail names the other balai of a task about a hold on erasure, and its number if it must be phoned. It is "" for other tasks.
-func holdDetail(v *web.PageRequest, dir *directory.Directory, e tasklist.TaskItem) string {
+func holdDetail(v *web.PageRequest, dir *directory.Directory, e todo.TaskItem) string {
 	balai := domain.BalaiCode(e.Words)
 	switch e.Kind {
 	case tasklist.ToKnow + access.NoticeHoldUntold, tasklist.ToKnow + access.NoticeHoldEndUntold:

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web"
 )
@@ -19,7 +20,7 @@ func (s Source) InCase(ctx context.Context, by domain.Actor, id domain.CaseID) (
 	return caseTasks(page.Items), err
 }
 
-type caseTasks []tasklist.TaskItem
+type caseTasks []todo.TaskItem
 
 func (tasks caseTasks) Pages() (addresses []string) {
 	for _, e := range tasks {
@@ -31,12 +32,12 @@ func (tasks caseTasks) Pages() (addresses []string) {
 }
 
 // InCase returns the tasks that CaseFileWithTasks has read.
-func InCase(f web.CaseFile) []tasklist.TaskItem {
+func InCase(f web.CaseFile) []todo.TaskItem {
 	tasks, _ := f.Tasks.(caseTasks)
 	return tasks
 }
 
 // PlanTask is the task to approve the plan, if that waits for somebody.
-func PlanTask(f web.CaseFile) (tasklist.TaskItem, bool) {
-	return domain.First(InCase(f), func(e tasklist.TaskItem) bool { return e.Kind == tasklist.ToApprove })
+func PlanTask(f web.CaseFile) (todo.TaskItem, bool) {
+	return domain.First(InCase(f), func(e todo.TaskItem) bool { return e.Kind == tasklist.ToApprove })
 }

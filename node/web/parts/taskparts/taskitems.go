@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
+	"serasi/node/domain/todo"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
@@ -45,7 +46,7 @@ func SavedFor(v *web.PageRequest, tasks *tasklist.Index, promise, kind, page str
 }
 
 // dangerDetail is TaskDetail for a task about danger or an incident, or "".
-func dangerDetail(v *web.PageRequest, dir *directory.Directory, e tasklist.TaskItem) string {
+func dangerDetail(v *web.PageRequest, dir *directory.Directory, e todo.TaskItem) string {
 	switch {
 	case e.Kind == tasklist.IncidentOpen && e.Words != "":
 		return v.T("incident.by", "who", e.Words)
@@ -63,7 +64,7 @@ func dangerDetail(v *web.PageRequest, dir *directory.Directory, e tasklist.TaskI
 }
 
 // unattendedAdvice says whom to phone about a hidden danger, and what to do if nobody answers.
-func unattendedAdvice(v *web.PageRequest, e tasklist.TaskItem) string {
+func unattendedAdvice(v *web.PageRequest, e todo.TaskItem) string {
 	otherwise := v.T("unattended.head")
 	if v.May(domain.GrantSecrecy) {
 		otherwise = v.T("unattended.grant")
@@ -73,7 +74,7 @@ func unattendedAdvice(v *web.PageRequest, e tasklist.TaskItem) string {
 
 // TaskAct is the label of the button of a task: that of its kind, else of the first word of
 // its kind.
-func TaskAct(v *web.PageRequest, e tasklist.TaskItem) string {
+func TaskAct(v *web.PageRequest, e todo.TaskItem) string {
 	if e.Secret && e.Name == "" {
 		return v.T("today.act.grant")
 	}
@@ -87,7 +88,7 @@ func TaskAct(v *web.PageRequest, e tasklist.TaskItem) string {
 }
 
 // TaskWhat says what waits, without the name of the person.
-func TaskWhat(v *web.PageRequest, e tasklist.TaskItem) string {
+func TaskWhat(v *web.PageRequest, e todo.TaskItem) string {
 	switch {
 	case e.Kind == tasklist.IsDue && e.Words != "":
 		return i18n.Stored(v.Ctx, e.Words)
@@ -117,7 +118,7 @@ func TaskWhat(v *web.PageRequest, e tasklist.TaskItem) string {
 	return i18n.Dotted(v.Code("errand", e.Kind), v.SpokenBalai(e.Balai))
 }
 
-func doseTask(v *web.PageRequest, e tasklist.TaskItem) string {
+func doseTask(v *web.PageRequest, e todo.TaskItem) string {
 	if v.DayOf(e.At) < v.Today() {
 		return v.T("dose.errand.since", "when", v.DayAndTime(e.Since))
 	}
@@ -134,7 +135,7 @@ var noticesOfThings = []string{
 }
 
 // TaskDetail is what TaskWhat leaves out.
-func TaskDetail(v *web.PageRequest, dir *directory.Directory, e tasklist.TaskItem) string {
+func TaskDetail(v *web.PageRequest, dir *directory.Directory, e todo.TaskItem) string {
 	if detail := dangerDetail(v, dir, e); detail != "" {
 		return detail
 	}
@@ -179,7 +180,7 @@ func callAdvice(v *web.PageRequest, dir *directory.Directory, id string, balai d
 }
 
 // TaskWhen says by when a task is due: in short, and exactly.
-func TaskWhen(v *web.PageRequest, e tasklist.TaskItem) (short, exact string) {
+func TaskWhen(v *web.PageRequest, e todo.TaskItem) (short, exact string) {
 	if e.Due.IsZero() {
 		if !e.Since.IsZero() {
 			exact = v.T("today.from", "when", v.NearMoment(e.Since))
@@ -211,6 +212,6 @@ func TaskWhen(v *web.PageRequest, e tasklist.TaskItem) (short, exact string) {
 	return v.N("today.days", days), exact
 }
 
-func IsLate(v *web.PageRequest, e tasklist.TaskItem) bool {
+func IsLate(v *web.PageRequest, e todo.TaskItem) bool {
 	return !e.Due.IsZero() && e.Due.Before(v.Now())
 }

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/office/report"
+	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -21,12 +22,12 @@ import (
 )
 
 func directoryRoutes(r router) {
-	r.Page("GET /direktori", (*pageRequest).directoryPage, "directory", domain.ReadStatus)
+	r.Page("GET /direktori", (*pageRequest).directoryPage, "directory", access.ReadDirectory)
 	r.Page("GET /direktori/balai", (*pageRequest).profilePage, "ownProfile", domain.ReadStatus)
 	r.Page("POST /direktori/balai", (*pageRequest).saveProfile, "setOwnProfile", domain.SetUp)
 	r.Page("GET /direktori/nama", (*pageRequest).identityPage, web.OnlyForm, domain.SetUp)
 	r.Page("POST /direktori/nama", (*pageRequest).saveIdentity, "identifyBalai", domain.SetUp)
-	r.Page("GET /direktori/lks", (*pageRequest).institutionsPage, "directory", domain.ReadStatus)
+	r.Page("GET /direktori/lks", (*pageRequest).institutionsPage, "directory", access.ReadDirectory)
 	r.Page("GET /direktori/lokasi", (*pageRequest).sitesPage, "ownProfile listSitesCSV", domain.ReadStatus)
 	r.Page("GET /direktori/lokasi/periksa", (*pageRequest).siteCheckPage, web.OnlyForm, domain.SetUp)
 	r.Page("POST /direktori/lokasi/periksa", (*pageRequest).saveSiteCheck, "checkSite", domain.SetUp)

@@ -46,7 +46,7 @@ func (v *pageRequest) directoryPage() error {
 	if err != nil {
 		return err
 	}
-	d := directoryView{found: filterBalai(all, v.Query), chips: v.directoryChips(all)}
+	d := directoryView{found: v.filterBalai(all, v.Query), chips: v.directoryChips(all)}
 	page := ui.PageProps{Title: v.T("directory.title"), OwnHead: true}
 	if len(d.found) == 1 && v.Query("balai")+v.Query("cari") != "" {
 		return v.ShowAmongOthers(page, balaiBody(v, d.found[0]))
@@ -55,11 +55,12 @@ func (v *pageRequest) directoryPage() error {
 	return v.ShowAmongOthers(page, directoryBody(v, v.FilterForm("cari", "layanan"), d))
 }
 
-func filterBalai(all []directory.Candidate, query func(string) string) []directory.Candidate {
+func (v *pageRequest) filterBalai(all []directory.Candidate, query func(string) string) []directory.Candidate {
 	name, text, service := query("balai"), query("cari"), query("layanan")
 	connected, free := query("tersambung") != "", query("kosong") != ""
 	return slices.DeleteFunc(slices.Clone(all), func(c directory.Candidate) bool {
-		return !c.Called(text) || name != "" && name != balaiKey(c) ||
+		offers := referralparts.CapabilityWords(v.PageRequest, c.Profile.AllCapabilities())
+		return !c.Matches(text, offers) || name != "" && name != balaiKey(c) ||
 			connected && !c.Connected || free && freePlaces(c) == 0 || service != "" && !serves(c, service)
 	})
 }
@@ -69,7 +70,7 @@ func (v *pageRequest) directoryChips(all []directory.Candidate) []ui.NavItem {
 	add := func(name, value, label string) {
 		q := url.Values{name: {value}}
 		chip := ui.NavItem{Href: paths.WithQuery("/direktori", q), Label: label, Current: v.Query(name) == value}
-		if chip.Count = len(filterBalai(all, q.Get)); chip.Count > 0 || chip.Current {
+		if chip.Count = len(v.filterBalai(all, q.Get)); chip.Count > 0 || chip.Current {
 			chips = append(chips, chip)
 		}
 	}
@@ -209,7 +210,15 @@ func (v *pageRequest) placesWords(c directory.Candidate) string {
 	if total == 0 || !c.Connected {
 		return ""
 	}
-	return i18n.Dotted(v.T("refer.places", "free", free, "total", total), referralparts.StaleWords(v.PageRequest, c.Profile))
+	return i18n.Dotted(v.T("refer.places", "free", free, "total", total), v.countedWords(c.Profile))
+}
+
+// countedWords says how old the free places are.
+func (v *pageRequest) countedWords(p directory.Profile) string {
+	if len(p.Places) == 0 || p.PlacesAt.IsZero() {
+		return ""
+	}
+	return cmp.Or(referralparts.StaleWords(v.PageRequest, p), v.T("directory.places.counted", "when", v.NearMoment(p.PlacesAt)))
 }
 
 // wholeCountry keeps all islands in view, also those without a balai.

@@ -130,7 +130,7 @@ func directoryBody(v *pageRequest, f *ui.Form, d directoryView) templ.Component 
 						}
 						ctx = templ.InitializeContext(ctx)
 						for _, c := range d.top {
-							note := i18n.Dotted(v.silenceWords(c), format.ShortTown(c.Location), string(c.Profile.Mode), v.servedWords(c), referralparts.StaleWords(v.PageRequest, c.Profile))
+							note := i18n.Dotted(v.silenceWords(c), format.ShortTown(c.Location), string(c.Profile.Mode), v.servedWords(c), v.countedWords(c.Profile))
 							templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 								templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 								templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)

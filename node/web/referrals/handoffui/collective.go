@@ -47,7 +47,7 @@ func (v *pageRequest) showCollective(f *ui.Form) error {
 		return err
 	}
 	options := sliceutil.Map(cards, personOption)
-	if err := v.fillHealths(f, options); err != nil {
+	if err := v.ReadTogether(func() error { return v.fillHealths(f, options) }); err != nil {
 		return err
 	}
 	risks, err := v.RisksOf(ids...)
@@ -182,7 +182,7 @@ func (v *pageRequest) collective() error {
 	o := v.offerOf(f)
 	o.Cases = ui.Chosen[domain.CaseID](f, "cases")
 	setGrounds(f, &o)
-	if err := v.readHealths(f, &o); err != nil {
+	if err := v.ReadTogether(func() error { return v.readHealths(f, &o) }); err != nil {
 		return err
 	}
 	if f.Bad() {

@@ -105,19 +105,8 @@ func (v *pageRequest) nameAndNumber(id domain.CaseID) string {
 
 // showGroup keeps no draft of its form: that would hold several people's data outside their cases.
 func (v *pageRequest) showGroup(f *ui.Form, phase referral.Phase) error {
-	read, err := v.Handoffs.Group(v.Ctx, v.By, v.Part("group"))
-	if err != nil {
-		return err
-	}
-	g := groupView{HandoffGroup: read, phase: phase}
-	for _, h := range g.Handoffs {
-		if row := (groupRow{Handoff: h, who: v.nameInGroup(h)}); row.isOpenFor(phase) {
-			g.rows = append(g.rows, row)
-		} else {
-			g.others = append(g.others, row)
-		}
-	}
-	if err := v.fillGroup(f, &g); err != nil {
+	g := groupView{phase: phase}
+	if err := v.ReadTogether(func() error { return v.readGroup(f, &g) }); err != nil {
 		return err
 	}
 	placeGroupFaults(f, g)
@@ -125,6 +114,20 @@ func (v *pageRequest) showGroup(f *ui.Form, phase referral.Phase) error {
 	v.MenuPath = listOf(first)
 	lead := i18n.Dotted(v.direction(first), v.N("classes.count", len(g.Handoffs)))
 	return v.Show(ui.PageProps{Title: v.T("group.title." + string(phase)), Lead: lead, Form: f}, groupBody(v, f, g))
+}
+
+func (v *pageRequest) readGroup(f *ui.Form, g *groupView) (err error) {
+	if g.HandoffGroup, err = v.Handoffs.Group(v.Ctx, v.By, v.Part("group")); err != nil {
+		return err
+	}
+	for _, h := range g.Handoffs {
+		if row := (groupRow{Handoff: h, who: v.nameInGroup(h)}); row.isOpenFor(g.phase) {
+			g.rows = append(g.rows, row)
+		} else {
+			g.others = append(g.others, row)
+		}
+	}
+	return v.fillGroup(f, g)
 }
 
 // bedsForGroup compares the beds that the unanswered offers ask for with the free ones.

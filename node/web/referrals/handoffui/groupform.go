@@ -6,6 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
@@ -53,14 +55,22 @@ func (v *pageRequest) fillGroupAnswer(f *ui.Form, g *groupView) error {
 			v.carers(own, row.ID)
 			f.Set(row.field("worker"), own.Value("worker"))
 		}
-		if !row.Ticks.Read.IsZero() {
-			continue
-		}
-		if _, err := v.openHandoff(v.Ctx, v.By, row.ID); err != nil {
-			return err
+	}
+	return v.openUnread(g.rows)
+}
+
+// openUnread tells the sender that its offers were read. Each is a write, and those that run at once share their commits.
+func (v *pageRequest) openUnread(rows []groupRow) error {
+	var opens errgroup.Group
+	for _, row := range rows {
+		if row.Ticks.Read.IsZero() {
+			opens.Go(func() error {
+				_, err := v.openHandoff(v.Ctx, v.By, row.ID)
+				return err
+			})
 		}
 	}
-	return nil
+	return opens.Wait()
 }
 
 // fillGroupDeparture proposes the people of the earliest planned journey, or everybody if none is planned.

@@ -40,7 +40,7 @@ func (v *adminVisit) openLine(h referral.OpenHandoff) ui.LineProps {
 		Tag:      v.Code("handoff.stage", h.Stage),
 		TagKind:  ui.Plain,
 		What:     i18n.Cause(v.Ctx, h.Cause, v.SpokenBalai(h.Balai), ""),
-		When:     v.ageWords(time.Duration(h.Age) * time.Second),
+		When:     referralparts.AgeWords(v.PageRequest, time.Duration(h.Age)*time.Second),
 		WhenNote: v.DayAndTime(h.Created),
 	}
 	if h.Outage.Cause != "" {
@@ -50,15 +50,4 @@ func (v *adminVisit) openLine(h referral.OpenHandoff) ui.LineProps {
 		line.Href = paths.ClusterHealth + "/" + string(h.Balai)
 	}
 	return line
-}
-
-func (v *adminVisit) ageWords(age time.Duration) string {
-	const day = 24 * time.Hour
-	switch {
-	case age < time.Hour:
-		return v.N("delay.age.minutes", int(age/time.Minute))
-	case age < 2*day:
-		return v.N("delay.age.hours", int(age/time.Hour))
-	}
-	return v.N("delay.age.days", int(age/day))
 }

@@ -9,6 +9,7 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/node/client"
 	"serasi/node/domain"
+	"serasi/node/domain/todo"
 	"serasi/node/office/tasklist"
 	"serasi/node/web/i18n"
 	"serasi/node/web/office/tasklistui"
@@ -57,7 +58,7 @@ func (a Commands) showTasks(page tasklist.TaskItems, err error) error {
 }
 
 // taskWords says what waits and what it is about, as the pages do.
-func taskWords(l domain.Language, e tasklist.TaskItem) (what, about string) {
+func taskWords(l domain.Language, e todo.TaskItem) (what, about string) {
 	books, err := i18n.OpenWithUnit(time.Local, l.Unit())
 	if err != nil {
 		return e.Kind, e.Words

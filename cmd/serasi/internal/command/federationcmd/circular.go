@@ -30,6 +30,8 @@ func (a Commands) CircularCommand() *cobra.Command {
 			}
 			return err
 		}),
+		a.SignedInCommand("show ID", a.T("Satu edaran, dan balai yang sudah memilikinya", "One circular, and which balai have it"),
+			a.showCircular),
 		a.circularPublish(), a.circularSign(), a.circularWithdraw())
 }
 
@@ -46,6 +48,19 @@ func (a Commands) listCirculars(ctx context.Context, c *client.Client, _ []strin
 		a.Tell(a.T("Belum memakai edaran yang sama: %s", "Not on the same circulars yet: %s"), format.List(all.Differ))
 	}
 	return err
+}
+
+func (a Commands) showCircular(ctx context.Context, c *client.Client, args []string) error {
+	_, x, err := a.circularNamed(ctx, c, args[0])
+	if err != nil {
+		return err
+	}
+	facts := []string{"Id", x.ID, a.T("Judul", "Title"), x.Title, a.T("Jenis", "Kind"), x.Kind, a.T("Status", "State"), x.State}
+	if r := x.Reach; r != nil {
+		facts = append(facts, a.T("Sudah ada di", "Balai that have it"), format.List(r.Have),
+			a.T("Belum ada di", "Balai that lack it"), format.List(r.Lack), a.T("Belum diketahui", "Not known"), format.List(r.Unknown))
+	}
+	return a.Facts(x, facts...)
 }
 
 func (a Commands) showCirculars(whole any, list ...client.Circular) error {

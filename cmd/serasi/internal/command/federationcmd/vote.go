@@ -127,15 +127,15 @@ func (a Commands) motion(ctx context.Context, c *client.Client, m client.Matter)
 	if motion, err = cli.Convert[membership.Motion](c.PrepareMotion(ctx, m)); err != nil {
 		return motion, err
 	}
-	if motion.Act != m.Act || string(motion.Code) != m.Code || !sameTerms(m, motion) {
+	if motion.Act != m.Act || string(motion.Code) != m.Code || !SameTerms(m, motion) {
 		return motion, exit.New(a.T("server memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for"))
 	}
 	return motion, officer.CheckMotion(motion)
 }
 
-// sameTerms reports whether the node left what was asked for as it was. It may
+// SameTerms reports whether the node left what was asked for as it was. It may
 // only add to what a council leaves open, and the time of a void's event.
-func sameTerms(m client.Matter, motion membership.Motion) bool {
+func SameTerms(m client.Matter, motion membership.Motion) bool {
 	if m.Terms == nil || motion.Terms == nil {
 		return m.Terms == nil
 	}

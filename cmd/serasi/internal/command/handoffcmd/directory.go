@@ -18,14 +18,18 @@ import (
 
 func (a Commands) DirectoryCommand() *cobra.Command {
 	return a.Group("directory", a.T("Layanan dan tempat kosong tiap balai", "What each balai offers, and its free places"),
-		a.SignedInCommand("list", a.T("Semua balai", "All balai"), a.listDirectory),
+		&cobra.Command{
+			Use: "list [WORD...]", RunE: a.AsUser(a.listDirectory),
+			Short: a.T("Semua balai, atau cari nama, tempat, atau layanan", "All balai, or find a name, a place or what is offered"),
+		},
 		a.SignedInCommand("show CODE", a.T("Satu balai, dengan asrama dan bengkelnya", "One balai, with its houses and workshop"),
 			a.showListedBalai),
 		a.directorySet(), a.directoryName())
 }
 
-func (a Commands) listDirectory(ctx context.Context, c *client.Client, _ []string) error {
-	all, err := c.Directory(ctx, client.DirectoryQuery{})
+func (a Commands) listDirectory(ctx context.Context, c *client.Client, words []string) error {
+	a.NameField("query.q", "WORD")
+	all, err := c.Directory(ctx, client.DirectoryQuery{Q: strings.Join(words, " ")})
 	if err != nil {
 		return err
 	}
@@ -36,15 +40,18 @@ func (a Commands) listDirectory(ctx context.Context, c *client.Client, _ []strin
 			free += house.Free
 			text = format.Number(free)
 		}
-		rows = append(rows, []string{p.Code, p.Name, p.Mode, text})
+		rows = append(rows, []string{p.Code, p.Name, p.Mode, text, a.Time(p.PlacesAt)})
 	}
-	return a.Show(all, a.Columns("KODE|BALAI|MODE|KOSONG", "CODE|BALAI|MODE|FREE"), rows)
+	return a.Show(all, a.Columns("KODE|BALAI|MODE|KOSONG|DIHITUNG", "CODE|BALAI|MODE|FREE|AS OF"), rows)
 }
 
 func (a Commands) showListedBalai(ctx context.Context, c *client.Client, args []string) error {
 	all, err := c.Directory(ctx, client.DirectoryQuery{})
 	named := slices.DeleteFunc(all.Items, func(b client.ListedBalai) bool { return !strings.EqualFold(b.Profile.Code, args[0]) })
 	b, unknown := cli.OnlyMatch(a.App, named, "directory")
+	if b.Outage.Cause != "" {
+		defer a.Tell("%s", format.Plain(a.outageWords(b.Profile.Name, b.Outage)))
+	}
 	return a.showProfile(b.Profile, cmp.Or(err, unknown))
 }
 
@@ -59,8 +66,14 @@ func (a Commands) showProfile(p client.Profile, err error) error {
 	for _, house := range p.Places {
 		pairs = append(pairs, house.Name, fmt.Sprintf(a.T("%d dari %d kosong", "%d of %d free"), house.Free, house.Total))
 	}
+	if len(p.Places) > 0 {
+		pairs = append(pairs, a.T("tempat pada", "places as of"), a.Time(p.PlacesAt))
+	}
 	for _, q := range p.Registers.Workshop {
 		pairs = append(pairs, q.Device, fmt.Sprintf(a.T("%d antre, %d hari", "%d waiting, %d days"), q.Waiting, q.Days))
+	}
+	if !p.Updated.IsZero() {
+		pairs = append(pairs, a.T("diperbarui", "updated"), a.Time(p.Updated))
 	}
 	return a.Facts(p, pairs...)
 }

@@ -18,7 +18,7 @@ import (
 
 func (a Commands) HandoffCommand() *cobra.Command {
 	cmd := a.Group("handoff", a.T("Serah terima dan rujukan antarbalai", "Handoffs between balai: transfers and referrals"),
-		a.handoffOffer(), a.handoffList(), a.handoffShow(), a.handoffRead(), a.handoffWaiting())
+		a.handoffOffer(), a.handoffList(), a.handoffShow(), a.handoffRead(), a.handoffWaiting(), a.handoffAll(), a.handoffFlows())
 	cmd.Aliases = []string{"transfer"}
 	for _, act := range acts {
 		cmd.AddCommand(a.handoffAct(act))
@@ -55,9 +55,14 @@ func (a Commands) handoffID(ctx context.Context, c *client.Client, ref string) (
 func (a Commands) handoffList() *cobra.Command {
 	var q client.ListHandoffsQuery
 	var within int
+	var follow bool
+	var after string
 	cmd := &cobra.Command{
 		Use: "list", Short: a.T("Daftar serah terima", "List the handoffs"), Args: cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) (err error) {
+			if follow || after != "" {
+				return a.followHandoffs(ctx, c, after)
+			}
 			if q.Case != "" {
 				if q.Case, err = a.CaseID(ctx, c, q.Case); err != nil {
 					return err
@@ -95,6 +100,13 @@ func (a Commands) handoffList() *cobra.Command {
 	f.IntVar(&within, "within", 0, a.T("hanya yang tenggatnya dalam sekian hari, atau sudah lewat", "only what has its deadline within so many days, or past it"))
 	a.CursorFlag(cmd, &q.Cursor)
 	q.Limit = f.Int("limit", 50, "1-100")
+	f.BoolVar(&follow, "follow", false,
+		a.T("yang masih berjalan, lalu setiap perubahan, sampai Ctrl-C", "the open ones, and then each change, until Ctrl-C"))
+	f.StringVar(&after, "after", "", a.T("lanjutkan --follow dari kursor ini", "go on with --follow from this cursor"))
+	for _, filter := range []string{"box", "state", "balai", "case", "group", "staff", "late", "within", "cursor", "limit"} {
+		cmd.MarkFlagsMutuallyExclusive("follow", filter)
+		cmd.MarkFlagsMutuallyExclusive("after", filter)
+	}
 	return cmd
 }
 

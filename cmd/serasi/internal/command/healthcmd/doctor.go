@@ -142,8 +142,8 @@ func (a Commands) tellWayBack(running *health.Checkup) {
 	}
 }
 
-// foldAlike makes one entry of the findings that differ only in their balai.
-func foldAlike(all []health.Finding) (folded []health.Finding) {
+// FoldAlike makes one entry of the findings that differ only in their balai.
+func FoldAlike(all []health.Finding) (folded []health.Finding) {
 	for _, x := range all {
 		i := slices.IndexFunc(folded, func(y health.Finding) bool {
 			return x.Balai != "" && y.Code == x.Code && y.Severity == x.Severity
@@ -177,7 +177,7 @@ func (a Commands) ShowCheckup(c health.Checkup) error {
 	}
 	line("%s", a.Paint(colour, format.Plain(c.Title)))
 	b.WriteString(a.membershipText(c))
-	for _, x := range foldAlike(c.Findings) {
+	for _, x := range FoldAlike(c.Findings) {
 		mark, tone := "!", terminal.Amber
 		if x.Severity == health.Grave {
 			mark, tone = "X", terminal.Red

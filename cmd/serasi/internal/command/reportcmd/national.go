@@ -55,6 +55,9 @@ func (a Commands) showBalai(v any, balai []client.CountryBalai, total map[string
 		if b.Before {
 			state = a.T("sebelum SERASI", "before SERASI")
 		}
+		if len(b.Lacks) > 0 && len(b.Figures) > 0 {
+			state += a.T(", tanpa ", ", without ") + format.List(b.Lacks)
+		}
 		rows = append(rows, append([]string{b.Name, state, b.Signer, format.IfPositive(b.Revision)}, flowTexts(b.Figures)...))
 	}
 	if len(total) > 0 {
@@ -66,7 +69,7 @@ func (a Commands) showBalai(v any, balai []client.CountryBalai, total map[string
 func (a Commands) nationalShow() *cobra.Command {
 	return &cobra.Command{
 		Use: "show [MONTH]", Args: cobra.MaximumNArgs(1),
-		Short: a.T("Semua balai dalam satu bulan, atau dalam bulan terakhir", "All balai in one month, or in the last"),
+		Short: a.T("Semua balai dalam satu bulan, triwulan, atau tahun", "All balai in a month, quarter or year; else the last month"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) (err error) {
 			var country client.Country
 			if len(args) == 0 {

@@ -94,7 +94,7 @@ func Guided(a *cli.App, cmd *cobra.Command) *cobra.Command {
 		err = g.run(cmd.Context(), given, false)
 		g.reportPlan()
 		if errors.Is(err, context.Canceled) {
-			err = &exit.Error{Code: exit.Failed, Message: a.T("dihentikan", "interrupted"), Hint: g.resumeHint()}
+			err = &exit.Error{Code: exit.Failed, Message: a.T("dihentikan", "interrupted"), Hint: resumeHint(g.App, g.peer)}
 		}
 		if !g.node.RunsHere() {
 			return err
@@ -180,7 +180,7 @@ func (g *guide) mayWaitFor(what restoreplan.Awaited) bool {
 }
 
 func (g *guide) stop(ctx context.Context, what restoreplan.Awaited) error {
-	end := &exit.Error{Code: exit.Unhealthy, Message: g.awaitedWords(what), Hint: g.resumeHint()}
+	end := &exit.Error{Code: exit.Unhealthy, Message: g.awaitedWords(what), Hint: resumeHint(g.App, g.peer)}
 	switch what {
 	case restoreplan.Majority, restoreplan.Election, restoreplan.VoterWithEvents, restoreplan.RecoveryAtMember, restoreplan.OtherOverrulings:
 		end.Code = exit.NoQuorum
@@ -218,10 +218,10 @@ func (g *guide) finish(isPartOfSetup bool) {
 	}
 }
 
-func (g *guide) resumeHint() string {
+func resumeHint(a *cli.App, peer string) string {
 	words := []string{"restore"}
-	if g.peer != "" {
-		words = append(words, "--from", g.peer)
+	if peer != "" {
+		words = append(words, "--from", peer)
 	}
-	return g.T("Sesudah itu, ulangi: ", "After that, repeat: ") + g.CommandLine(words...)
+	return a.T("Sesudah itu, ulangi: ", "After that, repeat: ") + a.CommandLine(words...)
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/files"
@@ -62,7 +63,7 @@ func (g *guide) step(ctx context.Context, p restoreplan.Plan) error {
 	hasOtherWay := slices.Contains(dispensable, p.Action) || lacksSignatures
 	isInterrupted := ctx.Err() != nil || errors.Is(err, context.Canceled)
 	if !hasOtherWay || isInterrupted {
-		return g.withResumeHint(p.Action, err)
+		return WithResumeHint(g.App, g.peer, p.Action, err)
 	}
 	g.facts.Failed[p.Action] = true
 	if words := g.Explain(err).Message; words != "" { // else a unit has printed them
@@ -80,18 +81,19 @@ func (g *guide) spendInvitation(done restoreplan.Action) {
 	delete(g.facts.Said, restoreplan.WhichInvitation)
 }
 
-func (g *guide) withResumeHint(failed restoreplan.Action, err error) error {
+// WithResumeHint tells how to go on after a step has failed. peer is the backup peer that the admin has chosen, if any.
+func WithResumeHint(a *cli.App, peer string, failed restoreplan.Action, err error) error {
 	if errors.Is(err, context.Canceled) {
 		return err
 	}
-	failure := g.Explain(err)
+	failure := a.Explain(err)
 	if failure.Hint != "" {
 		return failure
 	}
 	if slices.Contains(invited, failed) && failed != restoreplan.Fetch { // a fetch says it itself, and only before the approval
-		failure.Hint = federationcmd.New(g.App).NewInvitationAdvice() + " "
+		failure.Hint = federationcmd.New(a).NewInvitationAdvice() + " "
 	}
-	failure.Hint += g.resumeHint()
+	failure.Hint += resumeHint(a, peer)
 	return failure
 }
 
@@ -133,7 +135,7 @@ func (g *guide) stopNode(ctx context.Context) error {
 	words := g.T("Hentikan server di terminal tempat server berjalan, dengan Ctrl-C.",
 		"Stop the node in the terminal where it runs, with Ctrl-C.")
 	g.Tell("%s", words)
-	late := &exit.Error{Code: exit.Unhealthy, Message: words, Hint: g.resumeHint()}
+	late := &exit.Error{Code: exit.Unhealthy, Message: words, Hint: resumeHint(g.App, g.peer)}
 	return poll.Every(ctx, time.Second, g.WaitForPeople(30*time.Minute), late, func() (bool, error) {
 		return !monitor.Diagnose(datadir.Config{Dir: g.Dir}, "stopping").Has("node.locked"), nil // it closes its port first
 	})
@@ -219,7 +221,8 @@ func (g *guide) setAside() error {
 	former := datadir.FormerName(g.Dir, time.Now().In(g.Zone()))
 	if err := files.Rename(filepath.Clean(g.Dir), former); err != nil {
 		hint := g.T("Pindahkan sendiri isi folder data ke %s. ", "Move the contents of the data folder to %s yourself. ")
-		return &exit.Error{Code: exit.Failed, Message: exit.Reason(err), Cause: err, Hint: fmt.Sprintf(hint, former) + g.resumeHint()}
+		hint = fmt.Sprintf(hint, former) + resumeHint(g.App, g.peer)
+		return &exit.Error{Code: exit.Failed, Message: exit.Reason(err), Cause: err, Hint: hint}
 	}
 	g.Tell(g.T("Folder lama ada di %s. Biarkan di sana: sebagian pekerjaan mungkin hanya ada di folder itu.",
 		"The former folder is %s. Leave it there: it may have the only copy of some work."), former)

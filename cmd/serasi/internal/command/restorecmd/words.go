@@ -229,25 +229,25 @@ func (g *guide) stepWords(action restoreplan.Action) string {
 	}[action]
 }
 
-// nodeWaitWords promise no answer from the other balai, because after a lost majority there may be none.
-func (g *guide) nodeWaitWords() string {
-	network := g.T(" Jaringannya harus tersambung.", " Its network must be connected.")
+// NodeWaitWords promise no answer from the other balai, because after a lost majority there may be none.
+func NodeWaitWords(a *cli.App, facts restoreplan.Facts) string {
+	network := a.T(" Jaringannya harus tersambung.", " Its network must be connected.")
 	switch {
-	case g.facts.AwaitsOnlyPeers():
-		words := g.T("Server bertanya apakah server cadangan punya pekerjaan yang lebih baru. Tanpa jawaban, pemulihan berlanjut dalam %d detik.",
+	case facts.AwaitsOnlyPeers():
+		words := a.T("Server bertanya apakah server cadangan punya pekerjaan yang lebih baru. Tanpa jawaban, pemulihan berlanjut dalam %d detik.",
 			"The node asks its backup peers whether they have later work. Without an answer, the restore goes on within %d seconds.")
 		return fmt.Sprintf(words, int(restoreplan.PeersTime.Seconds())) + network
-	case g.facts.Done[restoreplan.Recover]:
-		return g.T("Menunggu server melanjutkan catatan antarbalai.", "Waiting for the node to go on with the ledger.") + network
+	case facts.Done[restoreplan.Recover]:
+		return a.T("Menunggu server melanjutkan catatan antarbalai.", "Waiting for the node to go on with the ledger.") + network
 	}
-	return g.T("Menunggu server menyusul balai lain, atau mendapati bahwa mereka tidak menjawab.",
+	return a.T("Menunggu server menyusul balai lain, atau mendapati bahwa mereka tidak menjawab.",
 		"Waiting for the node to catch up with the other balai, or to find that they are silent.") + network
 }
 
 // awaitedWords name the one thing that is missing, and whom to phone.
 func (g *guide) awaitedWords(what restoreplan.Awaited) string {
 	return map[restoreplan.Awaited]string{
-		restoreplan.TheNode:      g.nodeWaitWords(),
+		restoreplan.TheNode:      NodeWaitWords(g.App, g.facts),
 		restoreplan.AnInvitation: g.T("Menunggu undangan. ", "Waiting for an invitation. ") + g.invitationWords(),
 		restoreplan.OfficerKeys:  g.T("Menunggu kunci publik admin pusat. ", "Waiting for the officers' public keys. ") + g.officerKeysWords(),
 		restoreplan.Approval: g.T("Menunggu persetujuan. Telepon admin pusat, dan bacakan kode verifikasinya.",

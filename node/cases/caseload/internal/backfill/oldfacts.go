@@ -11,12 +11,8 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
-
-// oldFactsRow in Settings says that Run is through. The backup of an earlier release lacks it.
-const oldFactsRow = "old facts raised"
 
 // An Upgrade raises the facts of one store.
 type Upgrade struct {
@@ -38,26 +34,17 @@ type Upgrade struct {
 // Run raises the deaths and the joined records that earlier releases stored without
 // consequences. Each has a transaction of its own, and a start that is cut short begins again.
 func (u Upgrade) Run(ctx context.Context) error {
-	var through bool
 	var work []func(domain.Tx) error
 	err := u.Store.View(func(tx domain.Tx) (err error) {
-		if _, err = tx.Get(table.Settings, domain.NodeOwner, oldFactsRow, &through); err == nil && !through {
-			work, err = u.findWork(ctx, tx)
-		}
+		work, err = u.findWork(ctx, tx)
 		return err
 	})
-	if through {
-		return nil
-	}
 	for _, raise := range work {
 		if failed := u.Store.Update(ctx, raise); !errors.Is(failed, domain.NotFound) { // erased since
 			err = errors.Join(err, failed)
 		}
 	}
-	if err != nil {
-		return err
-	}
-	return u.Store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Settings, domain.NodeOwner, oldFactsRow, true) })
+	return err
 }
 
 func (u Upgrade) findWork(ctx context.Context, tx domain.Tx) (work []func(domain.Tx) error, err error) {
@@ -70,7 +57,7 @@ func (u Upgrade) findWork(ctx context.Context, tx domain.Tx) (work []func(domain
 			return do(f)
 		})
 	}
-	if err := eachRow(ctx, tx, table.Stays, func(owner string, r care.Record[care.Stay]) {
+	if err := eachRow(ctx, tx, care.StaysTable, func(owner string, r care.Record[care.Stay]) {
 		if r.Data.Left == care.LeftByDeath && r.Balai == u.Balai {
 			inCase(owner, func(f casewrite.File) error { return u.noteOldDeathInBed(f, r.Data) })
 		} else if r.Data.Until == "" {
@@ -79,14 +66,14 @@ func (u Upgrade) findWork(ctx context.Context, tx domain.Tx) (work []func(domain
 	}); err != nil {
 		return nil, err
 	}
-	if err := eachRow(ctx, tx, table.Cases, func(owner string, c domain.Case) {
+	if err := eachRow(ctx, tx, domain.CasesTable, func(owner string, c domain.Case) {
 		if u.IsClosedByDeath(c) {
 			inCase(owner, u.noteOldClosingByDeath)
 		}
 	}); err != nil {
 		return nil, err
 	}
-	if err := eachRow(ctx, tx, table.Decisions, func(owner string, d domain.PairDecision) {
+	if err := eachRow(ctx, tx, domain.DecisionsTable, func(owner string, d domain.PairDecision) {
 		if d.Verdict == domain.SameOne && d.Why != u.WhyNewEpisode && owner == string(d.Cases[0]) {
 			inCase(owner, func(f casewrite.File) error {
 				other, err := domain.CaseOf(f.Tx(), d.Cases[1])
@@ -102,8 +89,8 @@ func (u Upgrade) findWork(ctx context.Context, tx domain.Tx) (work []func(domain
 	return work, nil
 }
 
-func eachRow[T any](ctx context.Context, tx domain.Tx, t table.Name, see func(owner string, row T)) error {
-	return stored.All(tx, t, func(owner, _ string, row T) error {
+func eachRow[T any](ctx context.Context, tx domain.Tx, t stored.Table[T], see func(owner string, row T)) error {
+	return t.All(tx, func(owner, _ string, row T) error {
 		see(owner, row)
 		return ctx.Err()
 	})
@@ -111,7 +98,7 @@ func eachRow[T any](ctx context.Context, tx domain.Tx, t table.Name, see func(ow
 
 // noteOldClosingByDeath dates the knowledge by the step that closed the case.
 func (u Upgrade) noteOldClosingByDeath(f casewrite.File) error {
-	steps, err := stored.Rows[domain.HistoryEntry](f.Tx(), table.Steps, f.Case().ID)
+	steps, err := domain.StepsTable.Rows(f.Tx(), f.Case().ID)
 	if err != nil || !u.IsClosedByDeath(*f.Case()) {
 		return err
 	}
@@ -158,8 +145,8 @@ func goesOnAfter(f casewrite.File, c domain.Case, day domain.Day) (bool, error) 
 	if !casewrite.IsResponsible(c) {
 		return false, nil
 	}
-	stays, err1 := care.RecordsOf[care.Stay](f.Tx(), table.Stays, c.ID)
-	steps, err2 := stored.Rows[domain.HistoryEntry](f.Tx(), table.Steps, c.ID)
+	stays, err1 := care.RecordsOf(f.Tx(), care.StaysTable, c.ID)
+	steps, err2 := domain.StepsTable.Rows(f.Tx(), c.ID)
 	stay, hasBed := care.CurrentStay(stays, f.Balai())
 	_, reopened := domain.First(steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasReopened && f.Day(s.At) >= day })
 	return reopened || f.Day(c.Opened) > day || hasBed && stay.Data.From > day, cmp.Or(err1, err2)

@@ -8,25 +8,23 @@ import (
 	"serasi/node/cases/caseload/casenumbers"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/feature"
 )
 
 // Lists changes the calendar and the catalogue. The caller has checked the right to do so.
 type Lists struct {
 	Facts *feature.Facts
-	// Changed is called once a new calendar is durable.
-	Changed func()
 }
 
 // calendarRow is where the balai's calendar lies in Settings.
-const calendarRow = "calendar"
+var calendarRow = stored.Setting[care.Calendar]{ID: "calendar"}
 
 // CalendarOf returns the calendar of this balai, or the one each begins with.
 // It says nothing of any case, so features may ask freely.
 func CalendarOf(tx domain.Tx) (care.Calendar, error) {
 	var c care.Calendar
-	found, err := tx.Get(table.Settings, domain.NodeOwner, calendarRow, &c)
+	found, err := calendarRow.Get(tx, &c)
 	if err != nil {
 		return c, fmt.Errorf("read the calendar: %w", err)
 	}
@@ -49,10 +47,9 @@ func firstCalendar(tx domain.Tx) (care.Calendar, error) {
 
 // PutCalendar replaces the calendar, and tells all features.
 func (l Lists) PutCalendar(tx domain.Tx, was, now care.Calendar) error {
-	if err := tx.Put(table.Settings, domain.NodeOwner, calendarRow, now); err != nil {
+	if err := calendarRow.Put(tx, now); err != nil {
 		return err
 	}
-	tx.After(l.Changed)
 	return feature.Raise(l.Facts, tx, feature.ChangedCalendar{Was: was, Now: now})
 }
 
@@ -83,22 +80,22 @@ func (l Lists) replaceDecree(tx domain.Tx, year domain.Day, days []care.Holiday)
 }
 
 // catalogueRow is the row of Settings with the services that the officers published. The name is stored.
-const catalogueRow = "published services"
+var catalogueRow = stored.Setting[[]care.CatalogueLine]{ID: "published services"}
 
 // TakeCatalogue puts the services that the officers have published in place of those that were proposed before.
 // Plans and services keep their words.
 func (Lists) TakeCatalogue(tx domain.Tx, lines []care.CatalogueLine) error {
-	return tx.Put(table.Settings, domain.NodeOwner, catalogueRow, lines)
+	return catalogueRow.Put(tx, lines)
 }
 
 // DropCatalogue returns to the program's own list of services.
 func (Lists) DropCatalogue(tx domain.Tx) error {
-	return tx.Delete(table.Settings, domain.NodeOwner, catalogueRow)
+	return catalogueRow.Delete(tx)
 }
 
 // CatalogueOn returns the services that are proposed on a day to whoever writes a plan.
 func CatalogueOn(tx domain.Tx, day domain.Day) (lines []care.CatalogueLine, _ error) {
-	if published, err := tx.Get(table.Settings, domain.NodeOwner, catalogueRow, &lines); err != nil || !published {
+	if published, err := catalogueRow.Get(tx, &lines); err != nil || !published {
 		return care.Catalogue(), err
 	}
 	return slices.DeleteFunc(lines, func(l care.CatalogueLine) bool { return day < l.From || l.Until != "" && l.Until < day }), nil

@@ -13,7 +13,6 @@ import (
 	"sync"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 )
 
 // A Keeper writes to the index. It may be used concurrently, and must not be copied.
@@ -84,7 +83,7 @@ func (k *Keeper) InShares(f func(tx domain.Tx, mine func(owner string) bool) err
 // ReadEntries returns an entry for each case that opens, and an error for each other one.
 func (k *Keeper) ReadEntries(ctx context.Context) (entries []domain.Entry, lost []error, err error) {
 	err = k.Store.View(func(tx domain.Tx) error {
-		return tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+		return domain.CasesTable.ScanAll(tx, func(_, _ string, decode func(*domain.Case) error) (bool, error) {
 			var c domain.Case
 			var p domain.Person
 			err := decode(&c)

@@ -11,7 +11,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 )
 
 // A File is one case inside one transaction, as the packages below caseload see it. Its only implementation is
@@ -34,8 +34,8 @@ type File interface {
 	// Knows reports whether something of one case of a person may show in their case c.
 	Knows(c, other domain.Case) bool
 
-	// Put stores a row under the case, and does not save the case.
-	Put(t table.Name, id string, row any) error
+	// Writer is for the function Put.
+	Writer() stored.Writer
 	// Step adds a line to the history of the case.
 	Step(s domain.HistoryEntry) error
 	// Save stores the case if it has changed. touched says that one of its rows has.
@@ -47,8 +47,6 @@ type File interface {
 	PutTask(task care.Record[care.Task]) error
 	// SaveTask stores a task, and saves the case.
 	SaveTask(task care.Record[care.Task]) error
-	// TasksChanged makes the task lists read a case again once the transaction is durable.
-	TasksChanged(id domain.CaseID)
 
 	// OutgoingTransfer is the transfer that takes along what is written now, or "".
 	OutgoingTransfer() domain.HandoffID
@@ -98,7 +96,7 @@ func CheckInCare(c domain.Case) error {
 // AccountOf returns an account, or none if it is not of this balai.
 func AccountOf(tx domain.Tx, id domain.UserID) (u domain.User, err error) {
 	if id != "" {
-		_, err = tx.Get(table.Users, domain.NodeOwner, string(id), &u)
+		_, err = domain.UsersTable.Get(tx, domain.NodeOwner, id, &u)
 	}
 	return u, err
 }
@@ -129,4 +127,9 @@ func TasksOpen(c domain.Case) error {
 // HasEnded reports whether a case was closed or handed over.
 func HasEnded(c domain.Case) bool {
 	return c.State == domain.Closed || c.State == domain.HandedOver
+}
+
+// Put stores a row under the case, and does not save the case.
+func Put[T any](f File, t stored.Table[T], id string, row T) error {
+	return t.Put(f.Writer(), f.Case().ID, id, row)
 }

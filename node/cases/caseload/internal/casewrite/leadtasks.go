@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -30,7 +31,7 @@ func (l List) Ask(matter, what string) error { return l.AskBy(matter, what, l.Da
 func (l List) AskBy(matter, what string, due domain.Day) error {
 	task := l.NewTask(care.Task{What: what, Kind: care.DueTask, Due: due})
 	task.ID, task.By = care.ID(IDAbout(*l.Case(), matter)), ""
-	if asked, err := l.Tx().Get(table.Tasks, string(l.Case().ID), string(task.ID), new(struct{})); err != nil || asked {
+	if asked, err := stored.Has(l.Tx(), table.Tasks, l.Case().ID, task.ID); err != nil || asked {
 		return err
 	}
 	return l.SaveTask(task)
@@ -48,9 +49,8 @@ func (l List) AskIn(id domain.CaseID, matter, what string) error {
 // Drop removes the task about a matter from a case, which is not the worse for having none.
 func (l List) Drop(c domain.Case, matter string) error {
 	id := IDAbout(c, matter)
-	if asked, err := l.Tx().Get(table.Tasks, string(c.ID), id, new(struct{})); err != nil || !asked {
+	if asked, err := stored.Has(l.Tx(), table.Tasks, c.ID, id); err != nil || !asked {
 		return err
 	}
-	l.TasksChanged(c.ID)
 	return l.Tx().Delete(table.Tasks, string(c.ID), id)
 }

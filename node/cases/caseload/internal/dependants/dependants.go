@@ -10,7 +10,6 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 )
 
@@ -96,7 +95,7 @@ func (n Notifier) AskAfterDeath() error {
 	if err != nil {
 		return err
 	}
-	members, err := care.RecordsOf[care.HouseholdMember](n.Tx(), table.Members, n.Case().ID)
+	members, err := care.RecordsOf(n.Tx(), care.MembersTable, n.Case().ID)
 	if err != nil {
 		return err
 	}
@@ -188,5 +187,5 @@ func (n Notifier) NoteWhoStays() error {
 		Text: fmt.Sprintf("Saat kasus ini dirujuk, %d orang yang bergantung padanya dilayani di %s. Bila tidak ikut pindah, tanyakan kondisinya ke sana.",
 			len(counted), n.Balai()),
 	}
-	return n.Put(table.Notes, string(note.ID), note)
+	return casewrite.Put(n, domain.NotesTable, string(note.ID), note)
 }

@@ -25,6 +25,8 @@ type Draft struct {
 	Fields map[string][]string `json:"fields,omitempty"`
 }
 
+var DraftsTable = stored.Table[Draft]{Name: table.Drafts}
+
 // UnfiledVisit begins the form name of a draft that holds a visit which the node could not file.
 // Its fields are "who", "day" and "text". It is the only copy, so it never expires.
 const UnfiledVisit = "kunjungan/"
@@ -125,7 +127,7 @@ func (s Service) put(ctx context.Context, by domain.Actor, d Draft, makeRoom fun
 		if err := makeRoom(tx); err != nil {
 			return err
 		}
-		return tx.Put(table.Drafts, string(d.Case), RowID(by.User, d.Form), d)
+		return DraftsTable.Put(tx, d.Case, RowID(by.User, d.Form), d)
 	})
 }
 
@@ -149,7 +151,7 @@ func (s Service) Begun(by domain.Actor, form string, id domain.CaseID) (Draft, e
 // They have only the given fields. Drafts with other names are not read.
 func (s Service) OutsideCases(by domain.Actor, prefix string, fields ...string) (mine []Draft, err error) {
 	err = s.Guard.ViewOwn(by, func(tx domain.Tx) error {
-		return stored.Each(tx, table.Drafts, domain.NodeOwner, RowID(by.User, prefix), func(_ string, d Draft) error {
+		return DraftsTable.Each(tx, domain.NodeOwner, RowID(by.User, prefix), func(_ string, d Draft) error {
 			whole := d.Fields
 			d.Fields = map[string][]string{}
 			for _, name := range fields {
@@ -174,7 +176,7 @@ func (s Service) Visits(by domain.Actor) (mine []Draft, err error) {
 
 // headersOutsideCases drops the content of each draft as it reads it, so that only one is in memory at a time.
 func headersOutsideCases(tx domain.Tx, by domain.UserID, prefix string) (drafts []Draft, err error) {
-	err = stored.Each(tx, table.Drafts, domain.NodeOwner, RowID(by, prefix), func(_ string, d Draft) error {
+	err = DraftsTable.Each(tx, domain.NodeOwner, RowID(by, prefix), func(_ string, d Draft) error {
 		d.Fields = nil
 		drafts = append(drafts, d)
 		return nil
@@ -210,7 +212,7 @@ func (s Service) Get(ctx context.Context, by domain.Actor, form string, id domai
 
 func (s Service) ownDraft(by domain.Actor, form string, id domain.CaseID) (d Draft, found bool, err error) {
 	err = s.Guard.ViewOwn(by, func(tx domain.Tx) (err error) {
-		found, err = tx.Get(table.Drafts, string(id), RowID(by.User, form), &d)
+		found, err = DraftsTable.Get(tx, id, RowID(by.User, form), &d)
 		return err
 	})
 	return d, found, err
@@ -238,7 +240,7 @@ func (s Service) List(ctx context.Context, by domain.Actor) (mine []Draft, err e
 			return err
 		}
 		for _, r := range rows {
-			d, err := stored.Row[Draft](tx, table.Drafts, r[0], r[1])
+			d, err := DraftsTable.Row(tx, r[0], r[1])
 			if err != nil {
 				return err
 			}
@@ -259,7 +261,7 @@ func (s Service) Sweep(ctx context.Context) (n int, err error) {
 	var due []row
 	now := s.Now()
 	err = s.Guard.Store.View(func(tx domain.Tx) error {
-		return stored.All(tx, table.Drafts, func(owner, id string, d Draft) error {
+		return DraftsTable.All(tx, func(owner, id string, d Draft) error {
 			if !d.IsVisit() && domain.Elapsed(now, d.At) > draftAge {
 				due = append(due, row{owner, id})
 			}
@@ -272,14 +274,14 @@ func (s Service) Sweep(ctx context.Context) (n int, err error) {
 	err = s.Guard.Store.Update(ctx, func(tx domain.Tx) error {
 		for _, r := range due {
 			var d Draft
-			found, err := tx.Get(table.Drafts, r.owner, r.id, &d)
+			found, err := DraftsTable.Get(tx, r.owner, r.id, &d)
 			switch {
 			case err != nil:
 				return err
 			case !found || domain.Elapsed(now, d.At) <= draftAge: // somebody was quicker
 			case d.At.After(now):
 				d.At = now
-				err = tx.Put(table.Drafts, r.owner, r.id, d)
+				err = DraftsTable.Put(tx, r.owner, r.id, d)
 			default:
 				n++
 				err = tx.Delete(table.Drafts, r.owner, r.id)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -82,7 +83,7 @@ func checkRoom(tx domain.Tx, d Draft, inCases [][2]string) error {
 // formNames lists the drafts that a user has under one owner, without reading them.
 func formNames(tx domain.Tx, owner domain.CaseID, by domain.UserID) (names []string, err error) {
 	prefix := RowID(by, "")
-	err = tx.Each(table.Drafts, string(owner), prefix, func(id string, _ func(any) error) (bool, error) {
+	err = stored.EachID(tx, table.Drafts, owner, prefix, func(id string) (bool, error) {
 		name, isOwn := strings.CutPrefix(id, prefix)
 		if isOwn {
 			names = append(names, name)

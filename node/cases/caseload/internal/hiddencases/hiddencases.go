@@ -15,7 +15,7 @@ import (
 	"unicode"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
+	"serasi/node/domain/data/stored"
 	"serasi/node/platform/access"
 )
 
@@ -126,18 +126,18 @@ func digits(text string) string {
 	}, text)
 }
 
-// searchKeyID is the row of Settings with the key that search terms are
+// searchKeyRow is the row of Settings with the key that search terms are
 // digested with: a digest without a key can be guessed, a NIK in an hour.
-const searchKeyID = "caseload search key"
+var searchKeyRow = stored.Setting[string]{ID: "caseload search key"}
 
 // searchDigest returns what the trail keeps of a search: enough to see that the
 // same words were looked for again, and not the words.
 func (f Finder) searchDigest(tx domain.Tx, text string) (string, error) {
 	var key string
-	found, err := tx.Get(table.Settings, domain.NodeOwner, searchKeyID, &key)
+	found, err := searchKeyRow.Get(tx, &key)
 	if err == nil && !found {
 		key = f.NewID() + f.NewID()
-		err = tx.Put(table.Settings, domain.NodeOwner, searchKeyID, key)
+		err = searchKeyRow.Put(tx, key)
 	}
 	if err != nil {
 		return "", fmt.Errorf("digest the search terms: %w", err)

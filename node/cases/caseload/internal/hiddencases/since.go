@@ -15,9 +15,11 @@ type madeConfidentialRow struct {
 	At time.Time `json:"at"`
 }
 
+var madeConfidentialTable = stored.Table[madeConfidentialRow]{Name: table.MadeConfidential}
+
 // NoteMadeConfidential records that a case which staff could find without a grant has become confidential.
 func NoteMadeConfidential(tx domain.Tx, id domain.CaseID, at time.Time) error {
-	return tx.Put(table.MadeConfidential, string(id), string(id), madeConfidentialRow{At: at})
+	return madeConfidentialTable.Put(tx, id, id, madeConfidentialRow{At: at})
 }
 
 // A Hidden is a confidential case that somebody may not find.
@@ -40,7 +42,7 @@ func Lookup(tx domain.Tx, authorizer domain.Authorizer, by domain.Actor, id doma
 	if !isHidden {
 		return nil, nil
 	}
-	row, err := stored.Row[madeConfidentialRow](asNode, table.MadeConfidential, id, id)
+	row, err := madeConfidentialTable.Row(asNode, id, id)
 	if err != nil {
 		return nil, err
 	}

@@ -10,7 +10,6 @@ import (
 	"serasi/node/cases/caseload/noteindex"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/forms"
@@ -125,7 +124,7 @@ func (rd Reader) Ahead() (Work, error) {
 		return nil, err
 	}
 	if rd.Case().Stage == domain.Assessment {
-		sheets, err := stored.Rows[forms.FormInstance](rd.Tx(), table.FormSheets, rd.Case().ID)
+		sheets, err := forms.FormSheetsTable.Rows(rd.Tx(), rd.Case().ID)
 		isSigned := func(s forms.FormInstance) bool { return len(s.Signatures) > 0 }
 		if err != nil || !slices.ContainsFunc(sheets, isSigned) {
 			return nil, err
@@ -144,7 +143,7 @@ func (rd Reader) Ahead() (Work, error) {
 // goes, and what is lacking there. Where the case has been before, only new work counts: else a
 // case that somebody took back would run forward again with the next note.
 func (rd Reader) StagesAhead(w Work) (ends []Deed, lacks domain.Milestone, err error) {
-	steps, err := stored.Rows[domain.HistoryEntry](rd.Tx(), table.Steps, rd.Case().ID)
+	steps, err := domain.StepsTable.Rows(rd.Tx(), rd.Case().ID)
 	var furthest domain.Stage
 	var entered time.Time
 	for _, s := range steps {
@@ -223,11 +222,11 @@ func (rd Reader) readNoteWork(w Work) error {
 }
 
 func (rd Reader) readFormWork(w Work) error {
-	sheets, err := stored.Rows[forms.FormInstance](rd.Tx(), table.FormSheets, rd.Case().ID)
+	sheets, err := forms.FormSheetsTable.Rows(rd.Tx(), rd.Case().ID)
 	if err != nil || len(sheets) == 0 {
 		return err
 	}
-	answers, err := stored.Rows[forms.SavedSection](rd.Tx(), table.FormAnswers, rd.Case().ID)
+	answers, err := forms.FormAnswersTable.Rows(rd.Tx(), rd.Case().ID)
 	if err != nil {
 		return err
 	}

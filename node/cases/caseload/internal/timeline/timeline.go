@@ -25,6 +25,8 @@ type Row struct {
 	Imported care.Imported `json:"imported,omitzero"` // of the step with which an import opened the case
 }
 
+var StepsTable = stored.Table[Row]{Name: table.Steps}
+
 // A Timeline dates the steps that this balai has taken in one case.
 type Timeline struct {
 	casewrite.File
@@ -34,7 +36,7 @@ type Timeline struct {
 
 // DatedSteps are the dated steps of this balai, oldest first.
 func (t Timeline) DatedSteps() ([]Row, error) {
-	rows, err := stored.Rows[Row](t.Tx(), table.Steps, t.Case().ID)
+	rows, err := StepsTable.Rows(t.Tx(), t.Case().ID)
 	rows = slices.DeleteFunc(rows, func(r Row) bool { return !r.Dated() || r.Balai != t.Balai() })
 	slices.SortFunc(rows, func(a, b Row) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
 	return rows, err
@@ -131,7 +133,7 @@ func (t Timeline) Redate(step string, day domain.Day) error {
 	if err := t.giveWayToDay(step, day); err != nil {
 		return err
 	}
-	all, err := stored.Rows[domain.HistoryEntry](t.Tx(), table.Steps, t.Case().ID)
+	all, err := domain.StepsTable.Rows(t.Tx(), t.Case().ID)
 	if err != nil {
 		return err
 	}
@@ -209,11 +211,11 @@ func (t Timeline) moveStep(s domain.HistoryEntry, at time.Time) error {
 		s.Arrived = time.Time{}
 	}
 	var row Row // its Changes stay: they may have to follow the case
-	if _, err := t.Tx().Get(table.Steps, string(t.Case().ID), s.ID, &row); err != nil {
+	if _, err := StepsTable.Get(t.Tx(), t.Case().ID, s.ID, &row); err != nil {
 		return err
 	}
 	row.HistoryEntry = s
-	if err := t.Put(table.Steps, s.ID, row); err != nil {
+	if err := casewrite.Put(t, StepsTable, s.ID, row); err != nil {
 		return err
 	}
 	if s.What == domain.WasReceived && at.Before(t.Case().Opened) {
@@ -269,7 +271,7 @@ func (t Timeline) TakeAsKnown(upTo domain.Stage, why string) error {
 		if r.ByWork = false; r.Stage == upTo {
 			r.Words = why
 		}
-		if err := t.Put(table.Steps, r.ID, r); err != nil {
+		if err := casewrite.Put(t, StepsTable, r.ID, r); err != nil {
 			return err
 		}
 	}

@@ -8,8 +8,6 @@ import (
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/feature"
 )
@@ -48,7 +46,7 @@ func (r Recorder) EndConsent(c *domain.Consent, at time.Time) error {
 	if r.Case().Handoff != "" {
 		c.Handoff = r.Case().Handoff
 	}
-	return r.Put(table.Consents, string(c.ID), *c)
+	return casewrite.Put(r, domain.ConsentsTable, string(c.ID), *c)
 }
 
 // FollowAnswer ends the consents that a stored withdrawal or refusal overrules, and has those told who hold
@@ -56,7 +54,7 @@ func (r Recorder) EndConsent(c *domain.Consent, at time.Time) error {
 //
 // Package disclosure would not count these consents anyway. But older nodes, restores and other balai go by each row.
 func (r Recorder) FollowAnswer(answer domain.Consent) (int, error) {
-	onFile, err := stored.Rows[domain.Consent](r.Tx(), table.Consents, r.Case().ID)
+	onFile, err := domain.ConsentsTable.Rows(r.Tx(), r.Case().ID)
 	if err != nil {
 		return 0, err
 	}

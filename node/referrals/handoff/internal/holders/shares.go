@@ -8,8 +8,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/handoff/internal/record"
@@ -33,7 +31,7 @@ func (svc *Service) Shares() []feature.Share {
 
 // eachOfCase calls f for the handoffs of a case that the ledger has taken.
 func eachOfCase(tx domain.Tx, c domain.Case, f func(record.Record, record.Correspondence)) error {
-	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, c.ID)
+	links, err := caseload.CaseHandoffsTable.Rows(tx, c.ID)
 	for _, l := range links {
 		rec, found, also := record.Load(tx, l.Handoff)
 		var p record.Correspondence

@@ -162,7 +162,7 @@ func (svc *Queue) endBackoffs(shouldEnd func(delay) bool) {
 }
 
 // untilNextTry returns how long the sending loop may sleep before one of the queued commands needs attention again.
-func (svc *Queue) untilNextTry(rows []Row) time.Duration {
+func (svc *Queue) untilNextTry(rows []*Row) time.Duration {
 	pause := svc.cfg.MaxBackoff
 	for _, row := range rows {
 		p := svc.progressOf(row.ID)

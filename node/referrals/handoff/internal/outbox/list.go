@@ -53,7 +53,7 @@ func (svc *Queue) outRows(tx domain.Tx, state string, before uint64, limit int) 
 		keys = keys[:limit]
 	}
 	for _, k := range keys {
-		r, err := stored.Row[Row](tx, table.Outbox, k.owner, rowID(k.number))
+		r, err := outboxTable.Row(tx, k.owner, rowID(k.number))
 		if err != nil {
 			return page, err
 		}
@@ -94,7 +94,7 @@ func idsInState(tx domain.Tx, owner, state string) (ids []string, err error) {
 	if state == "" {
 		return stored.IDs(tx, table.Outbox, owner)
 	}
-	err = stored.Each(tx, table.Outbox, owner, "", func(id string, q referral.Queued) error {
+	err = referral.QueuedTable.Each(tx, owner, "", func(id string, q referral.Queued) error {
 		if q.State == state {
 			ids = append(ids, id)
 		}

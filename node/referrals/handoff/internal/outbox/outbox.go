@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -58,6 +59,8 @@ type Queue struct {
 	cfg Config
 
 	wake chan struct{} // A send on this channel makes Run look for rows that are due.
+
+	open rowcache.Rows[Row] // Run looks at all open rows in every round, and decodes only those that have changed.
 
 	mu       sync.Mutex          // mu guards progress.
 	progress map[string]progress // This holds the tries and backoff of each pending row, by the row's id.

@@ -57,8 +57,10 @@ type Row struct {
 	Payload []byte    `json:"payload,omitempty"`
 }
 
+var outboxTable = stored.Table[Row]{Name: table.Outbox}
+
 // counterRow is the key in the table Settings under which the number of the newest outbox row is stored.
-const counterRow = "outbox counter"
+var counterRow = stored.Setting[uint64]{ID: "outbox counter"}
 
 // closedOwner is the key prefix under which the table Outbox keeps finished rows.
 // Queue.Run reads only the unfinished rows, which have another prefix, so the finished ones do not slow it down.
@@ -103,28 +105,31 @@ func (r *Row) dropBytes() {
 // Once that transaction has committed, Run is woken to sign the row's command and send it to the ledger.
 func (svc *Queue) Enqueue(tx domain.Tx, row *Row) error {
 	var number uint64
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, counterRow, &number); err != nil {
+	if _, err := counterRow.Get(tx, &number); err != nil {
 		return fmt.Errorf("read the outbox counter: %w", err)
 	}
 	number++
-	if err := tx.Put(table.Settings, domain.NodeOwner, counterRow, number); err != nil {
+	if err := counterRow.Put(tx, number); err != nil {
 		return fmt.Errorf("write the outbox counter: %w", err)
 	}
 	row.ID = rowID(number)
 	row.State = Pending
 	row.Created = svc.cfg.Records.Now()
 	tx.After(svc.Wake)
+	if err := indexTable.Put(tx, indexOwner, indexID(*row), struct{}{}); err != nil {
+		return err
+	}
 	return Put(tx, *row)
 }
 
 // Put stores an outbox row whose command is not yet committed or rejected.
 func Put(tx domain.Tx, row Row) error {
-	return tx.Put(table.Outbox, domain.NodeOwner, row.ID, row)
+	return outboxTable.Put(tx, domain.NodeOwner, row.ID, row)
 }
 
 // Load returns the outbox row with an id. isOpen is false if there is no such row, or if its command was committed or rejected.
 func Load(tx domain.Tx, id string) (row Row, isOpen bool, err error) {
-	isOpen, err = tx.Get(table.Outbox, domain.NodeOwner, id, &row)
+	isOpen, err = outboxTable.Get(tx, domain.NodeOwner, id, &row)
 	if err != nil {
 		return row, false, fmt.Errorf("read outbox row %s: %w", id, err)
 	}
@@ -132,27 +137,22 @@ func Load(tx domain.Tx, id string) (row Row, isOpen bool, err error) {
 }
 
 // PendingOf returns the outbox rows that are not yet committed or rejected, and for which want is true, oldest first.
+// It reads all of them, so use OpenOf for anything that is done for each transfer or referral.
 func PendingOf(tx domain.Tx, want func(Row) bool) ([]Row, error) {
-	rows, err := stored.Rows[Row](tx, table.Outbox, domain.NodeOwner)
+	rows, err := outboxTable.Rows(tx, domain.NodeOwner)
 	return slices.DeleteFunc(rows, func(row Row) bool { return !want(row) }), err
-}
-
-// OfHandoff returns a filter for PendingOf that selects the queued commands of one transfer or referral.
-func OfHandoff(id domain.HandoffID) func(Row) bool {
-	return func(row Row) bool { return row.Handoff == id }
 }
 
 // PendingAct returns the newest command that staff have issued for a transfer or referral, and that is still queued for the ledger.
 // Automatic confirmations of delivery or reading do not count.
 func PendingAct(tx domain.Tx, id domain.HandoffID) (newest Row, found bool, err error) {
-	rows, err := PendingOf(tx, func(row Row) bool { return row.Handoff == id && !row.Receipt })
-	if err != nil {
-		return Row{}, false, err
+	rows, err := OpenOf(tx, id)
+	for _, row := range slices.Backward(rows) {
+		if !row.Receipt {
+			return row, true, nil
+		}
 	}
-	if len(rows) == 0 {
-		return Row{}, false, nil
-	}
-	return rows[len(rows)-1], true, nil
+	return Row{}, false, err
 }
 
 // messageKey returns the key in the table Correspondence under which the message of an outbox row is stored.
@@ -161,15 +161,17 @@ func messageKey(id string) string { return "word " + id }
 // PutMessage stores the message that staff wrote with a queued command.
 // It is stored with the case and not in the outbox row, so that erasing the person's data also erases the message.
 func (svc *Queue) PutMessage(tx domain.Tx, row Row, message record.Message) error {
-	return tx.Put(table.Correspondence, row.Held, messageKey(row.ID), message)
+	return messagesTable.Put(tx, row.Held, messageKey(row.ID), message)
 }
+
+var messagesTable = stored.Table[record.Message]{Name: table.Correspondence}
 
 // LoadMessage returns the message that staff wrote with a queued command, or an empty message if they wrote none.
 func LoadMessage(tx domain.Tx, row Row) (message record.Message, err error) {
 	if !row.HasMessage {
 		return message, nil
 	}
-	if _, err := tx.Get(table.Correspondence, row.Held, messageKey(row.ID), &message); err != nil {
+	if _, err := messagesTable.Get(tx, row.Held, messageKey(row.ID), &message); err != nil {
 		return message, fmt.Errorf("read the words of outbox row %s: %w", row.ID, err)
 	}
 	return message, nil
@@ -194,8 +196,11 @@ func (svc *Queue) Close(tx domain.Tx, row Row, state, reason string, event uint6
 		// The commands of one transfer are sent in order, so the next one may have been waiting for this one.
 		svc.Wake()
 	})
-	if err := tx.Put(table.Outbox, closedOwner, row.ID, row); err != nil {
+	if err := outboxTable.Put(tx, closedOwner, row.ID, row); err != nil {
 		return fmt.Errorf("close outbox row %s: %w", row.ID, err)
+	}
+	if err := tx.Delete(table.Outbox, indexOwner, indexID(row)); err != nil {
+		return err
 	}
 	return tx.Delete(table.Outbox, domain.NodeOwner, row.ID)
 }
@@ -258,11 +263,11 @@ func (svc *Queue) undoOffer(tx domain.Tx, id domain.HandoffID, reason string) er
 // QueueReceipt queues a ledger command that confirms that the other balai's latest message was delivered or read.
 // It does nothing if the same confirmation is already queued.
 func (svc *Queue) QueueReceipt(tx domain.Tx, rec record.Record, act ledger.Act) error {
-	queued, err := PendingOf(tx, func(row Row) bool { return row.Handoff == rec.ID && row.Receipt && row.LedgerAct() == act })
+	queued, err := OpenOf(tx, rec.ID)
 	if err != nil {
 		return err
 	}
-	if len(queued) > 0 {
+	if slices.ContainsFunc(queued, func(row Row) bool { return row.Receipt && row.LedgerAct() == act }) {
 		return nil
 	}
 	row := Row{Queued: referral.Queued{Handoff: rec.ID, Act: act.String(), To: rec.Other()}, Receipt: true}

@@ -52,9 +52,15 @@ func (svc *Queue) HasPending() bool {
 	return len(rows) > 0
 }
 
-func (svc *Queue) pending() (rows []Row, err error) {
-	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		rows, err = PendingOf(tx, func(row Row) bool { return row.State == Pending })
+// pending returns shared rows, which the caller must not change.
+func (svc *Queue) pending() (rows []*Row, err error) {
+	err = svc.cfg.Store.View(func(tx domain.Tx) error {
+		all, err := svc.open.All(tx, outboxTable.ReadOnly)
+		for _, row := range all {
+			if row.State == Pending {
+				rows = append(rows, row)
+			}
+		}
 		return err
 	})
 	return rows, err
@@ -71,7 +77,7 @@ func (svc *Queue) sendDue(ctx context.Context) (time.Duration, error) {
 	if err != nil {
 		return svc.cfg.Poll, err
 	}
-	byDestination := map[domain.BalaiCode][]Row{}
+	byDestination := map[domain.BalaiCode][]*Row{}
 	for _, row := range svc.firstOfEachHandoff(rows) {
 		byDestination[row.To] = append(byDestination[row.To], row)
 	}
@@ -81,15 +87,15 @@ func (svc *Queue) sendDue(ctx context.Context) (time.Duration, error) {
 
 // firstOfEachHandoff returns the one queued command of each transfer or referral that may be sent now, so that its commands reach the
 // ledger in order. Commands that belong to no transfer or referral, such as key rotations, form one more sequence.
-func (svc *Queue) firstOfEachHandoff(rows []Row) []Row {
-	var first []Row
+func (svc *Queue) firstOfEachHandoff(rows []*Row) []*Row {
+	var first []*Row
 	indexOf := map[domain.HandoffID]int{}
 	for _, row := range rows {
 		i, hasEarlier := indexOf[row.Handoff]
 		if !hasEarlier {
 			indexOf[row.Handoff] = len(first)
 			first = append(first, row)
-		} else if svc.overtakes(row, first[i]) {
+		} else if svc.overtakes(*row, *first[i]) {
 			first[i] = row
 		}
 	}
@@ -107,19 +113,15 @@ func (svc *Queue) overtakes(later, earlier Row) bool {
 }
 
 // tryAll sends the queued commands that are due, and returns when all tries have ended.
-// Commands that concern the same other balai go one after another, and those for different balai go in parallel.
-func (svc *Queue) tryAll(ctx context.Context, byDestination map[domain.BalaiCode][]Row) {
+// Commands that concern the same other balai go in waves, and those for different balai go in parallel.
+func (svc *Queue) tryAll(ctx context.Context, byDestination map[domain.BalaiCode][]*Row) {
 	slots := make(chan struct{}, maxParallelDestinations)
 	var senders sync.WaitGroup
 	for _, rows := range byDestination {
 		senders.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			for _, row := range rows {
-				if ctx.Err() == nil && svc.progressOf(row.ID).isDue() {
-					svc.try(ctx, row)
-				}
-			}
+			svc.tryInWaves(ctx, rows)
 		})
 	}
 	senders.Wait()

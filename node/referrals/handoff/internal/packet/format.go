@@ -14,6 +14,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"serasi/node/cases/caseload"
@@ -79,6 +80,9 @@ func Writer(line string, v any) func(io.Writer) error {
 	return func(w io.Writer) error { return WriteRecord(w, line, v) }
 }
 
+// compressors are reused, because a new one allocates a hundred times the size of a usual record.
+var compressors = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
+
 // WriteRecord writes v as a packet of FormatRecord.
 func WriteRecord(w io.Writer, line string, v any) error {
 	text, err := json.Marshal(v)
@@ -91,7 +95,9 @@ func WriteRecord(w io.Writer, line string, v any) error {
 	if _, err := w.Write(packetHead(recordLine(line), len(text))); err != nil {
 		return err
 	}
-	compressed := gzip.NewWriter(w)
+	compressed := compressors.Get().(*gzip.Writer)
+	defer compressors.Put(compressed)
+	compressed.Reset(w)
 	_, err = compressed.Write(text)
 	return errors.Join(err, compressed.Close())
 }

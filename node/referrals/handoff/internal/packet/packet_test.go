@@ -12,12 +12,13 @@ import (
 
 func FuzzPartName(f *testing.F) {
 	id := strings.Repeat("1a", 16)
-	for _, rest := range []string{"", "0", "02", "05", "05" + id, "06" + id, "07" + id, "05../" + id} {
+	other := strings.Repeat("2b", 16)
+	for _, rest := range []string{"", "0", "02", "05", "05" + id, "06" + id, "07" + id, "05../" + id, "08" + id + other, "09"} {
 		f.Add(id + rest)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		name, ok := ParseName(text)
-		if ok && !strings.EqualFold(name.Handoff.String()+Suffixes[name.Part]+string(name.Document)+name.Have, text) {
+		if ok && !strings.EqualFold(name.Handoff.String()+Suffixes[name.Part]+string(name.Document)+name.Have+JoinIDs(name.Bundle), text) {
 			t.Errorf("read as %+v", name)
 		}
 	})

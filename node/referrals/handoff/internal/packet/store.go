@@ -24,8 +24,8 @@ type Files interface {
 	// DropBlob removes a blob that no row refers to; that there is none is no error.
 	DropBlob(name string) error
 	// PutPacket keeps what r holds under a name, in place of what was there,
-	// and returns its size and SHA-256 in hex once it is durable. Packets are
-	// sealed already and are stored as they are.
+	// and returns its size and SHA-256 in hex. Packets are sealed already and
+	// are stored as they are. A power cut can damage one.
 	PutPacket(ctx context.Context, name string, r io.Reader) (size int64, digest string, err error)
 	// Packet opens a packet that is whole; NotFound if there is none.
 	Packet(name string) (io.ReadSeekCloser, error)
@@ -43,7 +43,7 @@ type Partial interface {
 	Size() int64 // bytes that are here
 	// Append adds data that begins at offset, which must be Size.
 	Append(offset int64, data []byte) error
-	// Commit makes the packet whole and durable if its SHA-256 is digest, in
+	// Commit makes the packet whole if its SHA-256 is digest, in
 	// hex. Else what was fetched is gone and the error is Conflict.
 	Commit(digest string) error
 	// Close leaves what is here for the next time.

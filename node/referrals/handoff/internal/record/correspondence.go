@@ -98,8 +98,10 @@ type Correspondence struct {
 	Changes ChangeState `json:"changes,omitzero"`
 }
 
+var correspondenceTable = stored.Table[Correspondence]{Name: table.Correspondence}
+
 func LoadCorrespondence(tx domain.Tx, r Record) (Correspondence, error) {
-	return stored.Row[Correspondence](tx, table.Correspondence, r.Held, r.ID)
+	return correspondenceTable.Row(tx, r.Held, r.ID)
 }
 
 // PutCorrespondence keeps nothing of a person who was erased here, although the other end may still write.
@@ -107,5 +109,5 @@ func PutCorrespondence(tx domain.Tx, r Record, p Correspondence) error {
 	if r.Erased {
 		return nil
 	}
-	return tx.Put(table.Correspondence, r.Held, string(r.ID), p)
+	return correspondenceTable.Put(tx, r.Held, r.ID, p)
 }

@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 // CaseOf finds the case here that has a handle, also one that this node does not
@@ -16,7 +15,7 @@ func (svc *Store) CaseOf(tx domain.Tx, handle string) (domain.CaseID, error) {
 	if err != nil || known {
 		return id, err
 	}
-	err = tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err = domain.CasesTable.ScanAll(tx, func(_, _ string, decode func(*domain.Case) error) (bool, error) {
 		var c domain.Case
 		if err := decode(&c); err != nil {
 			return false, err

@@ -115,9 +115,14 @@ type Record struct {
 	// HideAtEnd is true while the sender's request to hide this offer waits for the offer to end here.
 	HideAtEnd bool `json:"hideAtEnd,omitempty"`
 
+	// Change is the number of the latest change to this record, among those to all records. It is 0 if release 1.1 stored it.
+	Change uint64 `json:"change,omitempty"`
+
 	// HoldsTold says, at the sending balai, what each other balai was last told about the case's holds on erasure.
 	HoldsTold map[domain.BalaiCode]HoldsTold `json:"holdsTold,omitempty"`
 }
+
+var HandoffsTable = stored.Table[Record]{Name: table.Handoffs}
 
 // HoldsTold names the state of a case's holds on erasure that another balai was told of.
 type HoldsTold struct {
@@ -190,7 +195,7 @@ func WallTime(t ledger.Time) time.Time {
 
 // Load returns the record of a transfer or referral. A missing record is no error, and found is then false.
 func Load(tx domain.Tx, id domain.HandoffID) (rec Record, found bool, err error) {
-	found, err = tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec)
+	found, err = HandoffsTable.Get(tx, domain.NodeOwner, id, &rec)
 	if err != nil {
 		return rec, false, fmt.Errorf("read handoff %s: %w", id, err)
 	}
@@ -216,7 +221,12 @@ func Put(tx domain.Tx, rec Record) error {
 	rec.Talk, rec.Summary, rec.Notes = nil, nil, nil
 	// The lists of what a user may do next are computed for each user, and are never stored.
 	rec.Actions, rec.Prepares, rec.MayNote = nil, nil, nil
-	return tx.Put(table.Handoffs, domain.NodeOwner, string(rec.ID), rec)
+	change, err := countChange(tx)
+	if err != nil {
+		return err
+	}
+	rec.Change = change
+	return HandoffsTable.Put(tx, domain.NodeOwner, rec.ID, rec)
 }
 
 // MarkErased marks a record after its person's data was erased, and removes from it the times at which the person travelled.
@@ -228,7 +238,7 @@ func MarkErased(tx domain.Tx, rec Record) error {
 
 // Each calls visit for every transfer and referral in the order of their ids, until visit returns false or an error.
 func Each(tx domain.Tx, visit func(Record) (bool, error)) error {
-	return tx.Each(table.Handoffs, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
+	return HandoffsTable.Scan(tx, domain.NodeOwner, "", func(_ string, decode func(*Record) error) (bool, error) {
 		var rec Record
 		if err := decode(&rec); err != nil {
 			return false, err
@@ -250,7 +260,7 @@ func Where(tx domain.Tx, want func(Record) bool) (list []Record, err error) {
 
 // EachCase calls visit for every case of this node.
 func EachCase(tx domain.Tx, visit func(domain.Case)) error {
-	return stored.All(tx, table.Cases, func(_, _ string, c domain.Case) error {
+	return domain.CasesTable.All(tx, func(_, _ string, c domain.Case) error {
 		visit(c)
 		return nil
 	})
@@ -288,6 +298,8 @@ type LateAddenda struct {
 	To domain.BalaiCode `json:"to,omitempty"`
 	At time.Time        `json:"at"`
 }
+
+var LateAddendaTable = stored.Table[LateAddenda]{Name: table.LateAddenda}
 
 // TransferOf returns a transfer that proves to other balai that this one had a case.
 // Ordinarily that is the transfer that took the case away, which the case itself names.

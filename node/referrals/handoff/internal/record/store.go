@@ -7,7 +7,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 )
 
 func (svc *Store) Where(want func(Record) bool) ([]Record, error) {
@@ -30,13 +29,13 @@ func (svc *Store) Update(ctx context.Context, id domain.HandoffID, f func(domain
 }
 
 // ReadRow reads one row that the node owns, in a transaction of its own.
-func (svc *Store) ReadRow(t table.Name, id string, into any) (found bool, err error) {
+func (svc *Store) ReadRow[T any](t stored.Table[T], id string, into *T) (found bool, err error) {
 	err = svc.cfg.Store.View(func(tx domain.Tx) error {
-		found, err = tx.Get(t, domain.NodeOwner, id, into)
+		found, err = t.Get(tx, domain.NodeOwner, id, into)
 		return err
 	})
 	if err != nil {
-		return false, fmt.Errorf("read row %q of %s: %w", id, t, err)
+		return false, fmt.Errorf("read row %q of %s: %w", id, t.Name, err)
 	}
 	return found, nil
 }
@@ -52,3 +51,8 @@ func (svc *Store) Audit(tx domain.Tx, act domain.Action, what string, rec Record
 }
 
 var TheNode = domain.Actor{Via: "node"}
+
+// ReadSetting is ReadRow for a setting.
+func (svc *Store) ReadSetting[T any](s stored.Setting[T], into *T) (found bool, err error) {
+	return stored.In(svc.cfg.Store.View, func(tx domain.Tx) (bool, error) { return s.Get(tx, into) })
+}

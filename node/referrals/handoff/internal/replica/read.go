@@ -8,7 +8,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/handoff/internal/packet/envelope"
 	"serasi/replication/ledger"
 )
@@ -135,17 +134,17 @@ func (svc *Ledger) SuccessorOf(code domain.BalaiCode) (domain.BalaiCode, error) 
 	}
 }
 
-const PullBatch = 256 // events whose effects share a transaction
+const PullBatch = 256 // events that are read from the ledger at once
 
 // CursorRow is the row of Settings that holds the cursor.
-const CursorRow = "handoff cursor"
+var CursorRow = stored.Setting[Cursor]{ID: "handoff cursor"}
 
 func LoadCursor(tx domain.Tx) (Cursor, error) {
-	return stored.Row[Cursor](tx, table.Settings, domain.NodeOwner, CursorRow)
+	return CursorRow.Value(tx)
 }
 
 func (svc *Ledger) CursorNow() (at Cursor, err error) {
-	_, err = svc.cfg.Records.ReadRow(table.Settings, CursorRow, &at)
+	_, err = svc.cfg.Records.ReadSetting(CursorRow, &at)
 	return at, err
 }
 

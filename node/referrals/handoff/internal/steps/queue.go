@@ -345,19 +345,6 @@ func stepBody(req request, message record.Message) (*ledger.StepBody, error) {
 	return body, nil
 }
 
-// ReasonCode converts the number under which the ledger stores a reason, such as for declining a case, to its code. 0 becomes "".
-func ReasonCode(act ledger.Act, number uint8) string {
-	if number == 0 {
-		return ""
-	}
-	codes := referral.ActReasons(act.String())
-	if int(number) > len(codes) {
-		// A newer version of this program has sent a reason that this one does not know, so it is shown as "lainnya" (other).
-		return "lainnya"
-	}
-	return codes[number-1]
-}
-
 // WriteLetter writes the official letter that goes with a step such as "accept".
 // If the letter is incomplete, the step is still taken, and staff finish the letter later.
 func (svc *Service) WriteLetter(tx domain.Tx, by domain.Actor, handoff referral.Handoff, act string, input referral.StepInput) error {
@@ -406,7 +393,7 @@ func (svc *Service) resumeRestoredRow(tx domain.Tx, row outbox.Row) error {
 // withdrawQueuedOffer withdraws the offer of a case that is not yet known to be in the ledger. An offer that was never sent ends at once.
 // Otherwise a withdrawal is queued, without a message, because the other balai may never see the offer.
 func (svc *Service) withdrawQueuedOffer(tx domain.Tx, req request) error {
-	queuedRows, err := outbox.PendingOf(tx, outbox.OfHandoff(req.rec.ID))
+	queuedRows, err := outbox.OpenOf(tx, req.rec.ID)
 	if err != nil {
 		return err
 	}

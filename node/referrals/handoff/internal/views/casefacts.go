@@ -5,7 +5,6 @@ import (
 
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/replication/ledger"
@@ -90,7 +89,7 @@ func readableCase(tx domain.Tx, rec record.Record) (c domain.Case, found bool, e
 		return c, false, nil
 	}
 	var id domain.CaseID
-	if found, err = tx.Get(table.Handles, domain.NodeOwner, rec.Handle, &id); err != nil || !found {
+	if found, err = domain.HandlesTable.Get(tx, domain.NodeOwner, rec.Handle, &id); err != nil || !found {
 		return c, false, err
 	}
 	return reader.Listed(domain.ReadCase, id)

@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/replication/ledger"
@@ -33,6 +32,7 @@ func (svc *Service) CollectiveHandoffs(tx domain.Tx, group string) (ids []domain
 type listEntry struct {
 	id                 domain.HandoffID
 	sortKey            paging.Key
+	change             uint64
 	box                referral.Box
 	other              domain.BalaiCode
 	caseID             domain.CaseID
@@ -49,6 +49,7 @@ func entryOf(r record.Record) *listEntry {
 	return &listEntry{
 		id:       r.ID,
 		sortKey:  paging.By.Newest(r.Created).Text(string(r.ID)),
+		change:   r.Change,
 		box:      r.Box,
 		other:    r.Other(),
 		caseID:   r.Case,
@@ -71,7 +72,7 @@ func entryOf(r record.Record) *listEntry {
 // the access check about each.
 func (svc *Service) listEntries(tx domain.Tx, f referral.HandoffQuery, now time.Time) ([]*listEntry, error) {
 	tx = domain.UnguardedTx(tx)
-	list, err := svc.listed.Select(tx, table.Handoffs, entryOf, func(e *listEntry) bool { return e.fits(f, now) })
+	list, err := svc.listed.Select(tx, record.HandoffsTable.ReadOnly, entryOf, func(e *listEntry) bool { return e.fits(f, now) })
 	if err != nil || f.Order != referral.ByUrgency {
 		return list, err
 	}
@@ -79,7 +80,7 @@ func (svc *Service) listEntries(tx domain.Tx, f referral.HandoffQuery, now time.
 	for i, e := range list {
 		var p referral.Told
 		if !e.ended { // what has ended is urgent no more
-			if _, err := tx.Get(table.Correspondence, e.held, string(e.id), &p); err != nil {
+			if _, err := referral.ToldTable.Get(tx, e.held, e.id, &p); err != nil {
 				return nil, fmt.Errorf("read how urgent handoff %s is: %w", e.id, err)
 			}
 		}
@@ -133,7 +134,8 @@ func (e *listEntry) fits(f referral.HandoffQuery, now time.Time) bool {
 // MergerTransfers returns the transfers of a merger with another balai that are under way, and how many have arrived.
 func (svc *Service) MergerTransfers(other domain.BalaiCode) (open []domain.HandoffID, arrived int, err error) {
 	err = svc.cfg.Store.View(func(tx domain.Tx) error {
-		list, err := svc.listed.Select(tx, table.Handoffs, entryOf, func(e *listEntry) bool { return e.merger && e.other == other })
+		isOfMerger := func(e *listEntry) bool { return e.merger && e.other == other }
+		list, err := svc.listed.Select(tx, record.HandoffsTable.ReadOnly, entryOf, isOfMerger)
 		for _, e := range list {
 			if !e.ended {
 				open = append(open, e.id)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
@@ -19,7 +20,7 @@ import (
 
 func (svc *Rules) awaitsConfirmation(id ledger.ID, from domain.BalaiCode) bool {
 	a := fetch.Request{From: from, Handoff: domain.HandoffID(id.String()), Part: packet.PartConfirmation}
-	found, err := svc.cfg.Records.ReadRow(table.FilesAsked, a.ID(), &a)
+	found, err := svc.cfg.Records.ReadRow(fetch.FilesAskedTable, a.ID(), &a)
 	return err == nil && found
 }
 
@@ -68,7 +69,7 @@ func (svc *Rules) StillNeedsFile(tx domain.Tx, rec record.Record, balai domain.B
 		return true, nil
 	}
 	cameBack := false
-	err = tx.Each(table.CaseHandoffs, string(rec.Case), "", func(id string, _ func(any) error) (bool, error) {
+	err = stored.EachID(tx, table.CaseHandoffs, rec.Case, "", func(id string) (bool, error) {
 		later, _, err := record.Load(tx, domain.HandoffID(id))
 		cameBack = later.Box == referral.In && later.Stage == ledger.Received.String() && later.Epoch > rec.Epoch
 		return !cameBack, err

@@ -7,8 +7,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/checks/mayleave"
 	"serasi/node/referrals/handoff/internal/packet"
@@ -225,7 +223,7 @@ const awaitEarlierFor = 30 * 24 * time.Hour
 
 // awaitsEarlierBalai reports whether the case came here without the last entries of a third balai.
 func (svc *Service) awaitsEarlierBalai(tx domain.Tx, id domain.CaseID, to domain.BalaiCode) (bool, error) {
-	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, id)
+	links, err := caseload.CaseHandoffsTable.Rows(tx, id)
 	if err != nil {
 		return false, err
 	}

@@ -10,8 +10,6 @@ import (
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/handoff/internal/record"
 )
 
@@ -30,7 +28,7 @@ func (svc *Service) askToPhone(rec *record.Record, state *record.ChangeState, vi
 func (svc *Service) askToPhoneAboutLate(ctx context.Context) error {
 	held := map[domain.HandoffID]domain.BalaiCode{}
 	err := svc.cfg.Store.View(func(tx domain.Tx) error {
-		return stored.Each(tx, table.LateAddenda, domain.NodeOwner, "", func(handle string, row record.LateAddenda) error {
+		return record.LateAddendaTable.Each(tx, domain.NodeOwner, "", func(handle string, row record.LateAddenda) error {
 			if row.To != "" {
 				return nil
 			}

@@ -53,7 +53,7 @@ func (svc *Service) ForwardEntry(tx domain.Tx, c domain.Case) error {
 // lateRowOf returns the row of a case's late addenda, or zero. The row outlives the erasure of the copy that it names.
 // It then says nothing, because the case may have come back since as a new copy with entries of its own.
 func lateRowOf(tx domain.Tx, handle string) (record.LateAddenda, error) {
-	row, err := stored.Row[record.LateAddenda](tx, table.LateAddenda, domain.NodeOwner, handle)
+	row, err := record.LateAddendaTable.Row(tx, domain.NodeOwner, handle)
 	if err != nil || row.Case == "" {
 		return row, err
 	}
@@ -67,7 +67,7 @@ func lateRowOf(tx domain.Tx, handle string) (record.LateAddenda, error) {
 // ForgetLate drops the rows of late addenda that were forwarded long ago.
 func (svc *Service) ForgetLate(ctx context.Context, now time.Time) error {
 	old, err := stored.In(svc.cfg.Store.View, func(tx domain.Tx) ([]string, error) {
-		return stored.IDsWhere(tx, table.LateAddenda, func(row record.LateAddenda) bool {
+		return record.LateAddendaTable.IDsWhere(tx, func(row record.LateAddenda) bool {
 			return row.To != "" && domain.Since(now, row.At) > svc.cfg.KeepSealed
 		})
 	})
@@ -103,7 +103,7 @@ func (svc *Service) ForwardAddenda(tx domain.Tx, c domain.Case, at time.Time) er
 		return err
 	}
 	var row record.LateAddenda
-	if _, err := tx.Get(table.LateAddenda, domain.NodeOwner, c.Handle, &row); err != nil {
+	if _, err := record.LateAddendaTable.Get(tx, domain.NodeOwner, c.Handle, &row); err != nil {
 		return err
 	}
 	row.Case, row.Handoff, row.To, row.At = c.ID, known.ID, "", svc.cfg.Records.Now()
@@ -150,7 +150,7 @@ func (svc *Service) Went(tx domain.Tx, c domain.Case) domain.BalaiCode {
 		return ""
 	}
 	var row record.LateAddenda
-	waits, err := tx.Get(table.LateAddenda, domain.NodeOwner, c.Handle, &row)
+	waits, err := record.LateAddendaTable.Get(tx, domain.NodeOwner, c.Handle, &row)
 	took, found, also := record.Load(tx, c.Handoff)
 	_, fetched := took.Ready[packet.PartAddenda]
 	fetched = fetched || took.Settled
@@ -179,7 +179,7 @@ func (svc *Service) sendLate(tx domain.Tx, handle string, row record.LateAddenda
 	if err := svc.sendNotice(tx, owner, handle, row.Handoff); err != nil {
 		return err
 	}
-	return tx.Put(table.LateAddenda, domain.NodeOwner, handle, row)
+	return record.LateAddendaTable.Put(tx, domain.NodeOwner, handle, row)
 }
 
 // sendNotice sends none to a balai that is no member now: see ReaddressLate.
@@ -262,7 +262,7 @@ func noticeIsNews(tx domain.Tx, from domain.BalaiCode, n lateNotice) bool {
 func (svc *Service) ReaddressLate(ctx context.Context) error {
 	var handles []string
 	err := svc.cfg.Store.View(func(tx domain.Tx) error {
-		return stored.Each(tx, table.LateAddenda, domain.NodeOwner, "", func(handle string, row record.LateAddenda) error {
+		return record.LateAddendaTable.Each(tx, domain.NodeOwner, "", func(handle string, row record.LateAddenda) error {
 			if row.To != "" {
 				return nil
 			}
@@ -291,7 +291,7 @@ func (svc *Service) ReaddressLate(ctx context.Context) error {
 type openAddenda struct{ *Service }
 
 func (svc openAddenda) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
-	err = tx.Each(table.LateAddenda, domain.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
+	err = record.LateAddendaTable.Scan(tx, domain.NodeOwner, "", func(handle string, decode func(*record.LateAddenda) error) (bool, error) {
 		var row record.LateAddenda
 		known, err := svc.cfg.Replica.Custodies(handle)
 		if err = errors.Join(err, decode(&row)); err != nil {
@@ -343,7 +343,7 @@ func (svc openAddenda) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 		return svc.repeatChanges(tx, domain.HandoffID(id))
 	}
 	var row record.LateAddenda
-	if found, err := tx.Get(table.LateAddenda, domain.NodeOwner, t.ID, &row); !found {
+	if found, err := record.LateAddendaTable.Get(tx, domain.NodeOwner, t.ID, &row); !found {
 		return err
 	}
 	row.To = ""

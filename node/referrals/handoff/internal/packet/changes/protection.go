@@ -6,8 +6,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/handoff/internal/record"
 )
 
@@ -74,7 +72,7 @@ func takeEarlierProtection(tx domain.Tx, id domain.CaseID, set *changeSet) error
 
 // firstTransferOf returns the earliest accepted transfer of a case here. It is zero if there is none.
 func firstTransferOf(tx domain.Tx, id domain.CaseID) (first transfer, _ error) {
-	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, id)
+	links, err := caseload.CaseHandoffsTable.Rows(tx, id)
 	if err != nil {
 		return first, err
 	}
@@ -100,7 +98,7 @@ func (s *changeSet) dropDisprovedDeath(tx domain.Tx, c domain.Case) error {
 	if s.Death.Day == "" {
 		return nil
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	if err != nil {
 		return err
 	}

@@ -67,7 +67,7 @@ func (svc *Service) AwaitLast(ctx context.Context, rec record.Record) error {
 		return svc.stopAwaiting(ctx, rec.ID)
 	}
 	request := requestOf(rec)
-	isAsked, err := svc.cfg.Records.ReadRow(table.FilesAsked, request.ID(), &request)
+	isAsked, err := svc.cfg.Records.ReadRow(fetch.FilesAskedTable, request.ID(), &request)
 	if err != nil {
 		return err
 	}
@@ -320,7 +320,7 @@ func withSender(docs []domain.Document, a fetch.Request) []domain.Document {
 func (svc *Service) finish(ctx context.Context, a fetch.Request, note func(*record.Record)) error {
 	var isAwaited bool
 	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		now, err := stored.Row[fetch.Request](tx, table.FilesAsked, domain.NodeOwner, a.ID())
+		now, err := fetch.FilesAskedTable.Row(tx, domain.NodeOwner, a.ID())
 		if err != nil || now.Version > a.Version {
 			return err
 		}

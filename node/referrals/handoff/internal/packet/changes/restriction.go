@@ -3,7 +3,6 @@ package changes
 import (
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
@@ -28,7 +27,7 @@ func (svc *Service) liftEarlierRestriction(tx domain.Tx, rec record.Record, set 
 	if !isIncoming || !isLiftedThere {
 		return nil
 	}
-	limit, err := stored.Row[privacy.Restriction](tx, table.Limits, rec.Case, rec.Case)
+	limit, err := privacy.LimitsTable.Row(tx, rec.Case, rec.Case)
 	isFromBefore := limit.From == rec.From && limit.Since.Before(rec.Created)
 	if err != nil || !isFromBefore {
 		return err

@@ -10,8 +10,6 @@ import (
 
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/packet"
 	"serasi/node/referrals/handoff/internal/record"
@@ -84,7 +82,7 @@ func (svc *Service) confirmsAnew(tx domain.Tx, rec record.Record, caller domain.
 
 // lateRowFor returns the row of late addenda that a confirmation of caller settles.
 func (svc *Service) lateRowFor(tx domain.Tx, rec record.Record, caller domain.BalaiCode) (record.LateAddenda, bool, error) {
-	row, err := stored.Row[record.LateAddenda](tx, table.LateAddenda, domain.NodeOwner, rec.Handle)
+	row, err := record.LateAddendaTable.Row(tx, domain.NodeOwner, rec.Handle)
 	if err != nil {
 		return row, false, err
 	}
@@ -107,7 +105,7 @@ func (svc *Service) confirm(tx domain.Tx, name packet.Name, caller domain.BalaiC
 	}
 	if isOwed {
 		row.To = caller
-		if err := tx.Put(table.LateAddenda, domain.NodeOwner, rec.Handle, row); err != nil {
+		if err := record.LateAddendaTable.Put(tx, domain.NodeOwner, rec.Handle, row); err != nil {
 			return err
 		}
 	}

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
@@ -29,9 +31,10 @@ const (
 // A watcher notices the changes in the cases of open transfers. Features need not know of it, so a new table
 // follows by its declaration alone. Only Run uses it.
 type watcher struct {
-	svc  *Service
-	seen rowcache.Moment
-	open map[domain.HandoffID]*watched
+	svc      *Service
+	follower rowcache.Follower
+	seen     rowcache.Moment // zero before the first look
+	open     map[domain.HandoffID]*watched
 
 	lateIsDue bool // late addenda were written since askToPhoneAboutLate last succeeded
 }
@@ -39,15 +42,20 @@ type watcher struct {
 // watched is what the watcher remembers of one transfer.
 type watched struct {
 	rec          record.Record
-	stamp        string    // of what its changes were last worked out from
-	pending      string    // a newer one, for which that has failed
+	stamp        stamp     // of what its changes were last worked out from
+	rows         string    // see stampOf
 	asked        time.Time // when the other end was last asked without an announcement
 	missingSince time.Time // when a vital entry of somebody on the road was first seen to be missing
 }
 
+type stamp struct {
+	rows    string
+	release peer.Support // of the other end
+}
+
 // Run announces changes and keeps the state of incoming copies up to date, until ctx ends.
 func (svc *Service) Run(ctx context.Context) {
-	w := watcher{svc: svc, open: map[domain.HandoffID]*watched{}}
+	w := watcher{svc: svc, follower: rowcache.Follower{Rows: []table.Name{table.Handoffs}}, open: map[domain.HandoffID]*watched{}}
 	said := ""
 	for turn := range svc.cfg.Changes.Every(ctx, svc.cfg.Poll, nil) {
 		if svc.cfg.Replica.Writable() != nil {
@@ -64,65 +72,37 @@ func (svc *Service) Run(ctx context.Context) {
 }
 
 func (w *watcher) look(ctx context.Context) error {
-	stamps := map[domain.HandoffID]string{}
-	err := w.svc.cfg.Store.View(func(tx domain.Tx) error {
-		now := rowcache.MomentOf(tx)
-		if now == w.seen && now != 0 {
-			return nil
-		}
-		if isKnown := w.seen.Written(tx, table.LateAddenda, func(_, _ string) { w.lateIsDue = true }); !isKnown {
-			w.lateIsDue = true
-		}
-		if err := w.catchUp(tx); err != nil {
-			return err
-		}
-		for id, t := range w.open {
-			stamp, err := w.svc.stampOf(tx, t.rec)
-			if err != nil {
-				return err
-			}
-			stamps[id] = stamp
-		}
-		w.seen = now
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	var failed []error // one transfer that fails holds back no other
+	failed := []error{w.svc.cfg.Store.View(w.catchUp)} // one transfer that fails holds back no other
+	failed = append(failed, w.announceDue(ctx))
 	for _, id := range slices.Sorted(maps.Keys(w.open)) {
-		failed = append(failed, w.announceIfDue(ctx, w.open[id], stamps[id]))
 		failed = append(failed, w.askIfDue(ctx, w.open[id]))
 	}
 	if w.lateIsDue {
-		err = w.svc.askToPhoneAboutLate(ctx)
+		err := w.svc.askToPhoneAboutLate(ctx)
 		w.lateIsDue, failed = err != nil, append(failed, err)
 	}
 	return errors.Join(failed...)
 }
 
-// catchUp reads the handoffs that were written since the last look.
+// catchUp reads the transfers again whose rows have changed since the last look.
 func (w *watcher) catchUp(tx domain.Tx) error {
-	var written []domain.HandoffID
-	if !w.seen.Written(tx, table.Handoffs, func(_, id string) { written = append(written, domain.HandoffID(id)) }) {
-		return record.Each(tx, func(rec record.Record) (bool, error) {
-			w.keep(rec)
-			return true, nil
-		})
+	if isKnown := w.seen.Written(tx, table.LateAddenda, func(_, _ string) { w.lateIsDue = true }); !isKnown {
+		w.lateIsDue = true
 	}
-	for _, id := range written {
-		if id == "" { // it stands for the rows of an erased owner, which are never handoffs
-			continue
+	err := record.Follow(tx, &w.follower, w.svc.cfg.Records.Now(), func(tx domain.Tx, rec record.Record) error {
+		w.keep(rec)
+		t := w.open[rec.ID]
+		if t == nil {
+			return nil
 		}
-		rec, found, err := record.Load(tx, id)
-		if err != nil {
-			return err
+		rows, err := w.svc.stampOf(tx, rec)
+		if err == nil {
+			t.rows = rows
 		}
-		if found {
-			w.keep(rec)
-		}
-	}
-	return nil
+		return err
+	})
+	w.seen = rowcache.MomentOf(tx)
+	return err
 }
 
 func (w *watcher) keep(rec record.Record) {
@@ -144,7 +124,7 @@ func awaitsSender(rec record.Record) bool {
 	return !rec.Erased && rec.HasEnded() && status.State != "" && (rec.Follow == record.FollowWanted || status.MayLackEntries())
 }
 
-// stampOf is cheap, and differs whenever the changes of a transfer may differ.
+// stampOf is cheap, and differs whenever the rows give a transfer other changes.
 func (svc *Service) stampOf(tx domain.Tx, rec record.Record) (string, error) {
 	if !rec.SharesChanges() {
 		return "", nil
@@ -160,36 +140,63 @@ func (svc *Service) stampOf(tx domain.Tx, rec record.Record) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	rowcache.Expires(tx, svc.cfg.Records.Now().Add(askEvery)) // a consent begins and ends without a write
 	scope, err := svc.cfg.Disclosure.ScopeOfChanges(tx, rec)
 	if err != nil {
 		return "", err
 	}
 	p, err := record.LoadCorrespondence(tx, rec)
 	// Between two looks, the other end can fetch and confirm a departure that is then taken back.
-	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), svc.cfg.Releases.Of(rec.Other()), rec.AfterLapse, p.Changes.Confirmed)
+	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), rec.AfterLapse, p.Changes.Confirmed)
 	for _, one := range cases {
 		stamp += fmt.Sprint(" ", one.Revision)
 	}
 	return stamp, err
 }
 
-func (w *watcher) announceIfDue(ctx context.Context, t *watched, stamp string) error {
+// announcesAtOnce is how many transfers share a commit. It is small, because staff wait for the store meanwhile.
+const announcesAtOnce = 16
+
+func (w *watcher) announceDue(ctx context.Context) error {
 	now := w.svc.cfg.Records.Now()
-	isOverdue := !t.missingSince.IsZero() && domain.Since(now, t.missingSince) >= phoneAfter
-	stamp = cmp.Or(stamp, t.pending, t.stamp)
-	if stamp == t.stamp && !isOverdue {
-		return nil
+	var due []*watched
+	for _, t := range w.open {
+		if w.stampOf(t) != t.stamp || t.isOverdue(now) {
+			due = append(due, t)
+		}
 	}
+	slices.SortFunc(due, func(a, b *watched) int { return cmp.Compare(a.rec.ID, b.rec.ID) })
+	var announces errgroup.Group
+	announces.SetLimit(announcesAtOnce)
+	for _, t := range due {
+		announces.Go(func() error { return w.announce(ctx, t, now) })
+	}
+	return announces.Wait()
+}
+
+// stampOf is what the changes of a transfer would be worked out from now.
+func (w *watcher) stampOf(t *watched) stamp {
+	if t.rows == "" {
+		return t.stamp
+	}
+	return stamp{t.rows, w.svc.cfg.Releases.Of(t.rec.Other())}
+}
+
+func (t *watched) isOverdue(now time.Time) bool {
+	return !t.missingSince.IsZero() && domain.Since(now, t.missingSince) >= phoneAfter
+}
+
+func (w *watcher) announce(ctx context.Context, t *watched, now time.Time) error {
+	stamp, isOverdue := w.stampOf(t), t.isOverdue(now)
 	var isMissing bool
 	err := w.svc.cfg.Records.Update(ctx, t.rec.ID, func(tx domain.Tx, rec record.Record) (err error) {
 		isMissing, err = w.svc.announce(tx, rec, isOverdue)
 		return err
 	})
 	if err != nil {
-		t.pending = stamp
 		return err
 	}
-	t.stamp, t.pending = stamp, ""
+	t.stamp = stamp
 	if !isMissing {
 		t.missingSince = time.Time{}
 	} else if t.missingSince.IsZero() {

@@ -5,12 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"io"
 	"slices"
+	"time"
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/packet"
 	"serasi/node/referrals/handoff/internal/packet/fetch"
@@ -29,6 +29,7 @@ type confirmation struct {
 	Complete  bool                       `json:"complete"` // nothing of this case is still to be fetched from the asker
 	Ended     bool                       `json:"ended"`    // the end of the handoff is known, and so are its addenda
 	Documents *referral.DocumentProgress `json:"documents,omitempty"`
+	WillTell  bool                       `json:"willTell,omitempty"` // their arrival will be told; release 1.1 tells nothing
 }
 
 const (
@@ -53,7 +54,7 @@ func parseConfirmation(text []byte) (c confirmation, err error) {
 // confirmationOf returns the open request to a balai for a handoff, or a new one.
 func confirmationOf(tx domain.Tx, rec record.Record, from domain.BalaiCode) (fetch.Request, error) {
 	a := fetch.Request{From: from, Handoff: rec.ID, Handle: rec.Handle, Part: packet.PartConfirmation}
-	_, err := tx.Get(table.FilesAsked, domain.NodeOwner, a.ID(), &a)
+	_, err := fetch.FilesAskedTable.Get(tx, domain.NodeOwner, a.ID(), &a)
 	return a, err
 }
 
@@ -71,7 +72,7 @@ func (svc *Service) AwaitConfirmation(tx domain.Tx, rec record.Record, from doma
 
 // awaitAddedDocuments is AwaitConfirmation at the end of a transfer, if the other end has yet to hear of a document.
 func (svc *Service) awaitAddedDocuments(tx domain.Tx, rec record.Record) error {
-	docs, err := stored.Rows[domain.Document](tx, table.Documents, rec.Case)
+	docs, err := domain.DocumentsTable.Rows(tx, rec.Case)
 	added := func(d domain.Document) bool {
 		return rec.RebuiltFromLedger || d.Handoff == rec.ID && d.Balai == svc.cfg.Balai
 	}
@@ -100,10 +101,9 @@ func (svc *Service) GiveConfirmation(caller domain.BalaiCode, id ledger.ID) ([]b
 		if err != nil {
 			return err
 		}
-		requests, err := stored.Rows[fetch.Request](tx, table.FilesAsked, domain.NodeOwner)
-		fetching := slices.ContainsFunc(requests, func(a fetch.Request) bool {
-			return a.From == caller && a.Handle == h.Case.String() && a.Part != packet.PartConfirmation
-		})
+		requests, err := svc.cfg.Fetches.RequestsAbout(tx, h.Case.String(), caller)
+		fetching := slices.ContainsFunc(requests, func(a *fetch.Request) bool { return a.Part != packet.PartConfirmation })
+		c.WillTell = slices.ContainsFunc(requests, func(a *fetch.Request) bool { return a.Part == packet.PartDocument && a.Handoff == rec.ID })
 		self := ledger.NodeID(svc.cfg.Balai)
 		c.Ended = rec.HasEnded() || h.From != self && h.To != self
 		c.Complete = !fetching && !rec.WantsPacket() && rec.Follow != record.FollowWanted && (c.Ended || rec.Accepted)
@@ -140,8 +140,32 @@ func (svc *Service) FetchConfirmation(ctx context.Context, a fetch.Request) erro
 		}
 		return svc.cfg.Fetches.DeleteRequest(tx, a)
 	})
-	if err == nil && !done {
-		return packet.ErrDocumentsPending
+	switch {
+	case err != nil, done:
+		return err
+	case c.WillTell:
+		return fetch.ErrWillBeTold
+	}
+	return packet.ErrDocumentsPending
+}
+
+// tellArrival tells the sender that no document is awaited any more. If that fails, the sender asks by itself a while later.
+func (svc *Service) tellArrival(ctx context.Context, a fetch.Request) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	name := string(a.Handoff) + packet.Suffixes[packet.PartArrival]
+	_, err := svc.cfg.Peers.FetchPacket(ctx, a.From, name, 0, io.Discard, func(int64, [32]byte) error { return nil })
+	if err != nil {
+		svc.cfg.Log.Debug("the sender was not told of its documents", "handoff", a.Handoff, "err", err)
+	}
+}
+
+// NoteArrival makes this node ask a balai for its confirmation now, if one is awaited. The answer is the same if none is.
+func (svc *Service) NoteArrival(caller domain.BalaiCode, id ledger.ID) error {
+	a := fetch.Request{From: caller, Handoff: domain.HandoffID(id.String()), Part: packet.PartConfirmation}
+	isAwaited, err := svc.cfg.Records.ReadRow(fetch.FilesAskedTable, a.ID(), &a)
+	if isAwaited {
+		svc.cfg.Fetches.TryNow(a.FetchID())
 	}
 	return err
 }
@@ -174,11 +198,8 @@ func (svc *Service) askConfirmation(ctx context.Context, a fetch.Request) (confi
 
 // unconfirmed returns the open requests about cases that have left.
 func (svc *Service) unconfirmed(tx domain.Tx) (open []fetch.Request, err error) {
-	requests, err := stored.Rows[fetch.Request](tx, table.FilesAsked, domain.NodeOwner)
+	requests, err := fetch.FilesAskedTable.WithPrefix(tx, domain.NodeOwner, packet.PartConfirmation+" ")
 	for _, a := range requests {
-		if a.Part != packet.PartConfirmation {
-			continue
-		}
 		owner, failed := svc.cfg.Replica.OwnerOf(a.Handle)
 		err = errors.Join(err, failed)
 		if owner != svc.cfg.Balai {

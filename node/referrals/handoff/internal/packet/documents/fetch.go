@@ -1,12 +1,10 @@
 package documents
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"time"
 
@@ -14,10 +12,8 @@ import (
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/packet"
-	"serasi/node/referrals/handoff/internal/packet/envelope"
 	"serasi/node/referrals/handoff/internal/packet/fetch"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/replication/ledger"
@@ -47,7 +43,7 @@ func NoteSender(docs []domain.Document, enclosed map[domain.DocumentID]string, f
 
 // RequestAwaitedDocuments makes sure that every awaited document of a case is being fetched.
 func (svc *Service) RequestAwaitedDocuments(tx domain.Tx, id domain.CaseID) error {
-	docs, err := stored.Rows[domain.Document](tx, table.Documents, id)
+	docs, err := domain.DocumentsTable.Rows(tx, id)
 	docs = slices.DeleteFunc(docs, func(d domain.Document) bool { return !d.Awaited })
 	if err != nil || len(docs) == 0 {
 		return err
@@ -65,7 +61,7 @@ func (svc *Service) RequestAwaitedDocuments(tx domain.Tx, id domain.CaseID) erro
 			continue
 		}
 		requested[a.ID()] = true
-		if _, err := tx.Get(table.FilesAsked, domain.NodeOwner, a.ID(), &a); err != nil {
+		if _, err := fetch.FilesAskedTable.Get(tx, domain.NodeOwner, a.ID(), &a); err != nil {
 			return err
 		}
 		if err := svc.cfg.Fetches.Request(tx, a); err != nil {
@@ -84,7 +80,7 @@ func countDocuments(tx domain.Tx, id domain.HandoffID) error {
 	if err != nil || rec.Box != referral.In || rec.Documents == nil {
 		return err
 	}
-	docs, err := stored.Rows[domain.Document](tx, table.Documents, rec.Case)
+	docs, err := domain.DocumentsTable.Rows(tx, rec.Case)
 	if err != nil {
 		return err
 	}
@@ -118,23 +114,33 @@ func (svc *Service) FetchDocuments(ctx context.Context, a fetch.Request) error {
 	}
 	svc.cfg.Fetches.UpdateProgress(a.FetchID(), func(p *fetch.Progress) { p.Expected = p.Stored + sizeOf(docs) })
 	var lost, late []lostdocs.LostDocument
-	var interrupted error
-	a.Current = ""
-	for _, d := range docs {
-		ref := lostdocs.LostDocument{Case: a.Case, ID: d.ID}
-		switch err := svc.fetchDocument(ctx, a, d); {
+	var broken error
+	count := 0 // as many as the connection bears
+	if resumed := downloadInFile(a); resumed.isStartOf(docs) {
+		count = len(resumed)
+	}
+	download(nil).noteInFile(&a)
+	for mayBundle := true; len(docs) > 0 && broken == nil; count = 0 {
+		if !mayBundle {
+			count = 1
+		}
+		tried, err := svc.fetchNext(ctx, a, docs, count)
+		ref := lostdocs.LostDocument{Case: a.Case, ID: docs[0].ID}
+		switch {
 		case err == nil:
 			a.Progressed = svc.cfg.Records.Now()
+		case errors.Is(err, errNoBundle):
+			mayBundle = false
+			continue
 		case errors.Is(err, packet.ErrLost):
 			lost = append(lost, ref)
 		case errors.Is(err, packet.ErrNotYet), packet.IsBad(err): // one bad document must not hold back the others
 			late = append(late, ref)
 		default:
-			a.Current, interrupted = d.ID, err
+			broken = err
+			tried.noteInFile(&a)
 		}
-		if interrupted != nil {
-			break
-		}
+		docs = docs[len(tried):]
 	}
 	if domain.Since(svc.cfg.Records.Now(), a.Progressed) > giveUpDocumentsAfter {
 		lost = append(lost, late...)
@@ -142,51 +148,107 @@ func (svc *Service) FetchDocuments(ctx context.Context, a fetch.Request) error {
 	// An interrupted round must still store which documents are lost, and with which one to resume.
 	giveUpErr := svc.giveUpDocuments(ctx, a, lost)
 	endErr := svc.endRound(ctx, a)
-	return errors.Join(interrupted, giveUpErr, endErr)
+	if endErr == nil {
+		svc.tellArrival(ctx, a)
+	}
+	return errors.Join(broken, giveUpErr, endErr)
 }
 
-// fetchDocument brings one document, unless it has stopped being awaited while others were fetched.
-func (svc *Service) fetchDocument(ctx context.Context, a fetch.Request, d domain.Document) error {
+// fetchNext brings the first count documents, or with 0 as many as the connection bears. It returns those that it has tried.
+func (svc *Service) fetchNext(ctx context.Context, a fetch.Request, docs []domain.Document, count int) (download, error) {
 	if svc.cfg.Fetches.PeerIsGone(a) {
-		return packet.ErrLost
+		return download{docs[0].ID}, packet.ErrLost
 	}
-	release, err := svc.pace.acquire(ctx, a.From)
+	window := svc.pace.windowOf(a.From)
+	t, err := window.acquire(ctx, docs, count)
+	if err != nil {
+		return packet.IdsOf(docs[:max(1, count)]), err
+	}
+	tried := download(packet.IdsOf(t.docs))
+	err = svc.fetchIfAwaited(ctx, a, t.docs)
+	window.release(t, outcomeOf(err))
+	mayConcernOnlyOne := isRefusal(err) || packet.IsBad(err)
+	switch {
+	case tried.isBundle() && mayConcernOnlyOne:
+		dropErr := svc.cfg.Files.DropPacket(fetch.AskedFile(a.ID()))
+		return tried, cmp.Or(dropErr, errNoBundle)
+	case errors.Is(err, errNotAwaited):
+		return tried, nil
+	}
+	return tried, err
+}
+
+var errNotAwaited = errors.New("handoff: the document is no longer awaited")
+
+// isRefusal reports whether a download has failed for a reason that says nothing of the connection.
+func isRefusal(err error) bool {
+	reasons := []error{errNotAwaited, packet.ErrNotYet, packet.ErrLost, domain.NotFound, domain.Invalid}
+	return slices.ContainsFunc(reasons, func(reason error) bool { return errors.Is(err, reason) })
+}
+
+func outcomeOf(err error) outcome {
+	switch {
+	case err == nil:
+		return arrived
+	case isRefusal(err):
+		return nothingShown
+	}
+	return interrupted
+}
+
+// fetchIfAwaited brings documents, unless one has stopped being awaited while others were fetched.
+func (svc *Service) fetchIfAwaited(ctx context.Context, a fetch.Request, docs []domain.Document) error {
+	docs, err := svc.readAgain(a, docs)
 	if err != nil {
 		return err
 	}
-	defer release()
-	d, err = stored.In(svc.cfg.Store.View, func(tx domain.Tx) (domain.Document, error) {
-		if returned, err := svc.hasReturned(tx, a); err != nil || returned {
-			return d, cmp.Or(err, packet.ErrLost)
-		}
-		return stored.Row[domain.Document](tx, table.Documents, a.Case, d.ID)
-	})
-	if err != nil || !a.Awaits(d) {
-		return err
+	if slices.ContainsFunc(docs, func(d domain.Document) bool { return !a.Awaits(d) }) {
+		return errNotAwaited
 	}
 	relayed := svc.cfg.Relayed(a.From)
 	if relayed && !svc.pace.mayRelay(svc.cfg.Records.Now()) {
 		return errRelayBudget
 	}
-	file, task := fetch.AskedFile(a.ID()), a.FetchID()
+	file, task, wanted := fetch.AskedFile(a.ID()), a.FetchID(), download(packet.IdsOf(docs))
 	before := svc.cfg.Fetches.FetchedOf(task).Moved
 	sealed, err := svc.cfg.Fetches.Download(peer.WithBulk(ctx), fetch.IncomingPart{
-		ID: task, From: a.From, File: file, Name: string(a.Handoff) + packet.Suffixes[packet.PartDocument] + string(d.ID),
+		ID: task, From: a.From, File: file, Name: wanted.name(a.Handoff),
 	})
 	if relayed {
 		svc.pace.countRelayed(svc.cfg.Fetches.FetchedOf(task).Moved - before)
 	}
 	if err != nil {
-		return fmt.Errorf("document %s: %w", d.ID, err)
+		return fmt.Errorf("documents %s: %w", wanted, err)
 	}
-	err = errors.Join(svc.takeDocument(ctx, a, d, sealed), sealed.Close())
+	err = errors.Join(svc.takeDocuments(ctx, a, sealed, wanted.address(), docs), sealed.Close())
 	if errors.Is(err, domain.Unavailable) { // the disk is full, so what has come stays for the next try
 		return err
 	}
 	if packet.IsBad(err) {
-		svc.cfg.Log.Warn("a document is not what was offered; it is fetched again", "handoff", a.Handoff, "document", d.ID, "err", err)
+		svc.cfg.Log.Warn("a document is not what was offered; it is fetched again", "handoff", a.Handoff, "documents", wanted, "err", err)
 	}
 	return errors.Join(err, svc.cfg.Files.DropPacket(file))
+}
+
+// readAgain returns the documents as they are stored now, because a turn may come hours after the round began.
+func (svc *Service) readAgain(a fetch.Request, docs []domain.Document) ([]domain.Document, error) {
+	return stored.In(svc.cfg.Store.View, func(tx domain.Tx) (now []domain.Document, _ error) {
+		returned, err := svc.hasReturned(tx, a)
+		if err != nil {
+			return nil, err
+		}
+		if returned {
+			return nil, packet.ErrLost
+		}
+		for _, d := range docs {
+			d, err := domain.DocumentsTable.Row(tx, a.Case, d.ID)
+			if err != nil {
+				return nil, err
+			}
+			now = append(now, d)
+		}
+		return now, nil
+	})
 }
 
 // hasReturned reports whether the case has gone back to the balai that was to send its documents. That balai
@@ -196,59 +258,8 @@ func (svc *Service) hasReturned(tx domain.Tx, a fetch.Request) (bool, error) {
 	if err != nil || owner != a.From {
 		return false, err
 	}
-	c, err := stored.Row[domain.Case](tx, table.Cases, a.Case, a.Case)
+	c, err := domain.CasesTable.Row(tx, a.Case, a.Case)
 	return c.State == domain.HandedOver, err
-}
-
-// takeDocument stores the content of d if it has the digest that the record states.
-func (svc *Service) takeDocument(ctx context.Context, a fetch.Request, d domain.Document, answer io.Reader) error {
-	sealed := bufio.NewReader(answer)
-	if _, err := sealed.Peek(1); errors.Is(err, io.EOF) {
-		return packet.ErrNotYet
-	}
-	address := svc.cfg.Replica.AddressOf(a.LedgerID(), a.From, svc.cfg.Balai, documentPart(d.ID))
-	plain, err := envelope.Open(sealed, svc.cfg.SealKeys.Keys(), address)
-	if err != nil {
-		return err
-	}
-	blob, size, digest, err := svc.cfg.Files.PutBlob(ctx, string(a.Case), io.LimitReader(plain, d.Size+1))
-	if err != nil {
-		return err
-	}
-	if size != d.Size || digest != d.Digest {
-		return errors.Join(packet.ErrContent, svc.cfg.Files.DropBlob(blob))
-	}
-	svc.cfg.FailPoint("document.unpacked")
-	var taken bool
-	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
-		taken, err = svc.cfg.Cases.LostDocuments().StoreAwaited(tx, a.Case, d.ID, blob)
-		if err != nil || !taken {
-			return err
-		}
-		return svc.countArrival(tx, a)
-	})
-	if err != nil {
-		return err // the row may have been written all the same; if not, the blob is swept
-	}
-	if !taken {
-		return svc.cfg.Files.DropBlob(blob)
-	}
-	svc.cfg.FailPoint("document.stored")
-	svc.cfg.Fetches.UpdateProgress(a.FetchID(), func(p *fetch.Progress) { p.Stored, p.Got = p.Stored+p.Got, 0 })
-	return nil
-}
-
-// countArrival is countDocuments for one more document, without reading the others.
-func (svc *Service) countArrival(tx domain.Tx, a fetch.Request) error {
-	if err := fetch.UpdateRequest(tx, a.ID(), func(now *fetch.Request) { now.Progressed = svc.cfg.Records.Now() }); err != nil {
-		return err
-	}
-	rec, _, err := record.Load(tx, a.Handoff)
-	if err != nil || rec.Box != referral.In || rec.Documents == nil || rec.Documents.Pending() == 0 {
-		return err
-	}
-	rec.Documents.Arrived++
-	return record.Put(tx, rec)
 }
 
 // giveUpDocuments treats documents like those that a restore has lost: the lead gets a task, and every balai
@@ -282,7 +293,7 @@ func (svc *Service) endRound(ctx context.Context, a fetch.Request) error {
 			return err
 		}
 		if len(left) > 0 {
-			return fetch.UpdateRequest(tx, a.ID(), func(now *fetch.Request) { now.Current = a.Current })
+			return fetch.UpdateRequest(tx, a.ID(), func(now *fetch.Request) { downloadInFile(a).noteInFile(now) })
 		}
 		return svc.cfg.Fetches.DeleteRequest(tx, a)
 	})
@@ -317,9 +328,9 @@ func (svc *Service) FollowDocuments(tx domain.Tx, rec *record.Record, act ledger
 
 // StalledDocuments returns the handoffs for which the health page should warn.
 func (svc *Service) StalledDocuments(tx domain.Tx) (stalled []domain.HandoffID, err error) {
-	requests, err := stored.Rows[fetch.Request](tx, table.FilesAsked, domain.NodeOwner)
+	requests, err := fetch.FilesAskedTable.WithPrefix(tx, domain.NodeOwner, packet.PartDocument+" ")
 	for _, a := range requests {
-		if a.Part == packet.PartDocument && domain.Since(svc.cfg.Records.Now(), a.Progressed) > documentsStalledAfter {
+		if domain.Since(svc.cfg.Records.Now(), a.Progressed) > documentsStalledAfter {
 			stalled = append(stalled, a.Handoff)
 		}
 	}
@@ -341,7 +352,7 @@ func (svc *Service) PutWithDocuments(tx domain.Tx, rec record.Record, docs []dom
 // RequestLostDocuments asks every balai that had one of these cases for its copy, and takes from it the
 // documents that are lost here. Earlier releases answer too, because it is the request for a lost file.
 func (svc *Service) RequestLostDocuments(tx domain.Tx, cases []domain.Case) error {
-	pending, err := stored.Rows[fetch.Request](tx, table.FilesAsked, domain.NodeOwner)
+	pending, err := fetch.FilesAskedTable.Rows(tx, domain.NodeOwner)
 	if err != nil {
 		return err
 	}

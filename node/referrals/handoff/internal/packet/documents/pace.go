@@ -1,7 +1,6 @@
 package documents
 
 import (
-	"context"
 	"errors"
 	"sync"
 	"time"
@@ -18,28 +17,21 @@ var errRelayBudget = errors.New("handoff: today's documents through relays are u
 // documentPace keeps documents from crowding out the other traffic between balai.
 type documentPace struct {
 	mu      sync.Mutex // guards all below
-	slots   map[domain.BalaiCode]chan struct{}
+	windows map[domain.BalaiCode]*window
 	day     time.Time
 	relayed int64 // bytes on that day
 }
 
-// acquire waits until no other document is being fetched from a balai. The cases of a group so take turns.
-func (p *documentPace) acquire(ctx context.Context, from domain.BalaiCode) (release func(), err error) {
+func (p *documentPace) windowOf(from domain.BalaiCode) *window {
 	p.mu.Lock()
-	if p.slots == nil {
-		p.slots = map[domain.BalaiCode]chan struct{}{}
+	defer p.mu.Unlock()
+	if p.windows == nil {
+		p.windows = map[domain.BalaiCode]*window{}
 	}
-	if p.slots[from] == nil {
-		p.slots[from] = make(chan struct{}, 1)
+	if p.windows[from] == nil {
+		p.windows[from] = &window{}
 	}
-	slot := p.slots[from]
-	p.mu.Unlock()
-	select {
-	case slot <- struct{}{}:
-		return func() { <-slot }, nil
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
+	return p.windows[from]
 }
 
 func (p *documentPace) mayRelay(now time.Time) bool {

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync"
 
 	"serasi/replication/ledger"
 )
@@ -26,6 +27,20 @@ const (
 	keyIDSize  = len(ledger.KeyID{})
 	headerSize = 1 + keyIDSize + encapSize
 )
+
+// lookAhead is the size of a buffer that only tells whether more input follows. A chunk is read past it.
+const lookAhead = 16
+
+// A chunkBuffer holds one encrypted chunk. Most envelopes are small, so such buffers would be most of their cost.
+type chunkBuffer [chunkSize + tagSize]byte
+
+var chunkBuffers = sync.Pool{New: func() any { return new(chunkBuffer) }}
+
+// release wipes a buffer that has held plaintext.
+func (b *chunkBuffer) release() {
+	clear(b[:])
+	chunkBuffers.Put(b)
+}
 
 // additionalData returns the byte that is authenticated with an encrypted chunk, and that says whether the chunk is the last one.
 // It keeps a stream that was cut off between two chunks from passing as complete.
@@ -77,10 +92,11 @@ func Seal(dst io.Writer, src io.Reader, publicKey []byte, address Address) error
 	if _, err := dst.Write(header); err != nil {
 		return err
 	}
-	input := bufio.NewReaderSize(src, chunkSize+1)
-	buffer := make([]byte, chunkSize)
+	input := bufio.NewReaderSize(src, lookAhead)
+	buffer := chunkBuffers.Get().(*chunkBuffer)
+	defer buffer.release()
 	for {
-		plain, isLast, err := readChunk(input, buffer)
+		plain, isLast, err := readChunk(input, buffer[:chunkSize])
 		if err != nil {
 			return err
 		}
@@ -149,9 +165,8 @@ func Open(src io.Reader, keys Keyring, address Address) (io.Reader, error) {
 		return nil, ErrSealed
 	}
 	return &envelopeReader{
-		src:       bufio.NewReaderSize(src, chunkSize+tagSize+1),
+		src:       bufio.NewReaderSize(src, lookAhead),
 		recipient: recipient,
-		buffer:    make([]byte, chunkSize+tagSize),
 	}, nil
 }
 
@@ -159,7 +174,6 @@ func Open(src io.Reader, keys Keyring, address Address) (io.Reader, error) {
 type envelopeReader struct {
 	src       *bufio.Reader
 	recipient *hpke.Recipient
-	buffer    []byte
 	unread    []byte // unread is the plaintext that has been decrypted, but that Read has not yet returned.
 	err       error  // Read returns err once unread is empty. After the last chunk it is io.EOF.
 }
@@ -179,7 +193,9 @@ func (r *envelopeReader) Read(p []byte) (int, error) {
 
 // openNextChunk returns the plaintext of the next chunk. With the last chunk it also returns io.EOF.
 func (r *envelopeReader) openNextChunk() ([]byte, error) {
-	sealed, isLast, err := readChunk(r.src, r.buffer)
+	buffer := chunkBuffers.Get().(*chunkBuffer)
+	defer chunkBuffers.Put(buffer)
+	sealed, isLast, err := readChunk(r.src, buffer[:])
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,9 @@
 package fetch
 
 import (
+	"bytes"
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"io"
@@ -31,7 +33,7 @@ type IncomingPart struct {
 
 // Download fetches a sealed part into a file and returns it open. It goes on where
 // it stopped. A part that its source has sealed anew meanwhile does not fit what
-// is here; Commit notices, and it comes again from the start.
+// is here; Commit notices, and it comes again from the start. A small part that comes in one go needs no file.
 func (svc *Queue) Download(ctx context.Context, p IncomingPart) (io.ReadCloser, error) {
 	file := p.File
 	whole, err := svc.cfg.Files.Packet(file)
@@ -49,13 +51,20 @@ func (svc *Queue) Download(ctx context.Context, p IncomingPart) (io.ReadCloser, 
 		return nil
 	})
 	svc.cfg.FailPoint("fetch.received")
-	if err != nil || part.Size() != w.of {
+	isWholeInMemory := err == nil && part.Size() == 0 && sha256.Sum256(w.held) == digest
+	if isWholeInMemory {
+		svc.cfg.FailPoint("fetch.committed")
+		return io.NopCloser(bytes.NewReader(w.held)), part.Close()
+	}
+	flushErr := w.flush()
+	err = errors.Join(err, flushErr)
+	if err == nil && part.Size() != w.of {
+		err = errors.New("it was cut off")
+	}
+	if err != nil {
 		err = errors.Join(err, part.Close())
 		if errors.Is(err, domain.Invalid) { // what is here is longer than the part
 			err = errors.Join(err, svc.cfg.Files.DropPacket(file))
-		}
-		if err == nil {
-			err = errors.New("it was cut off")
 		}
 		return nil, err
 	}
@@ -66,18 +75,31 @@ func (svc *Queue) Download(ctx context.Context, p IncomingPart) (io.ReadCloser, 
 	return svc.cfg.Files.Packet(file)
 }
 
+// smallPart is the size up to which a part is held in memory while it comes.
+const smallPart = 16 << 10
+
 // appender writes behind what is there.
 type appender struct {
 	to   packet.Partial
 	of   int64
+	held []byte // of a small part; flush writes it
 	tell func(change func(*Progress))
 }
 
+func (a *appender) flush() error {
+	if len(a.held) == 0 {
+		return nil
+	}
+	return a.to.Append(a.to.Size(), a.held)
+}
+
 func (a *appender) Write(p []byte) (int, error) {
-	if err := a.to.Append(a.to.Size(), p); err != nil {
+	if a.of <= smallPart {
+		a.held = append(a.held, p...)
+	} else if err := a.to.Append(a.to.Size(), p); err != nil {
 		return 0, err
 	}
-	got := a.to.Size()
+	got := a.to.Size() + int64(len(a.held))
 	a.tell(func(now *Progress) {
 		now.Got, now.Of = got, a.of
 		now.Moved += int64(len(p))

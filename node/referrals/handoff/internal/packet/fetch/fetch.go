@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/rowcache"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/handoff/internal/packet"
 	"serasi/node/referrals/handoff/internal/replica"
@@ -34,9 +35,13 @@ type Queue struct {
 
 	arrivals chan struct{} // rings when there may be a packet to fetch
 
-	fetchMu sync.Mutex                      // guards the two below
+	requests rowcache.Extracts[Request, Request]
+
+	fetchMu sync.Mutex                      // guards all below
 	wanted  map[domain.HandoffID]fetchState // packets to fetch
 	fetched map[domain.HandoffID]Progress   // how far their packets have come
+	ready   []domain.HandoffID              // of wanted: those that became due at once
+	soonest time.Time                       // no other is due before this; zero if that is not known
 }
 
 // New returns a Queue.

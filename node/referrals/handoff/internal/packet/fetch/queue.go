@@ -3,11 +3,15 @@ package fetch
 import (
 	"context"
 	"errors"
+	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/loop"
 	"serasi/node/referrals/handoff/internal/packet"
@@ -15,16 +19,26 @@ import (
 	"serasi/node/referrals/handoff/internal/retry"
 )
 
-const fetchers = 4 // packets on their way at once
+// fetchers is how many packets are on their way at once. They share round trips, and the commits of both ends.
+const fetchers = 12
+
+// ErrWillBeTold ends a try after which the other balai will tell when to ask again. The next try is only for the case that it cannot.
+var ErrWillBeTold = fmt.Errorf("%w, and the other balai will tell when they have come", packet.ErrDocumentsPending)
+
+// triesUntilTold is the step of the backoff at which such a job waits: about half a minute.
+const triesUntilTold = 7
 
 // Schedule notes that something is to be fetched for a handoff.
-func (svc *Queue) Schedule(tx domain.Tx, id domain.HandoffID) {
-	tx.After(func() {
-		svc.fetchMu.Lock()
-		svc.wanted[id] = fetchState{running: svc.wanted[id].running, again: svc.wanted[id].running}
-		svc.fetchMu.Unlock()
-		loop.Wake(svc.arrivals)
-	})
+func (svc *Queue) Schedule(tx domain.Tx, id domain.HandoffID) { tx.After(func() { svc.TryNow(id) }) }
+
+// TryNow runs a job at once, or again after the try that is under way.
+func (svc *Queue) TryNow(id domain.HandoffID) {
+	svc.fetchMu.Lock()
+	was := svc.wanted[id]
+	svc.wanted[id] = fetchState{from: was.from, running: was.running, again: was.running}
+	svc.ready = append(svc.ready, id)
+	svc.fetchMu.Unlock()
+	loop.Wake(svc.arrivals)
 }
 
 // fetchState is how the fetch loop has fared with one handoff or other job.
@@ -69,6 +83,7 @@ func (svc *Queue) loadWanted() error {
 		svc.fetchMu.Lock()
 		defer svc.fetchMu.Unlock()
 		svc.wanted[id] = fetchState{}
+		svc.ready = append(svc.ready, id)
 	}
 	return svc.cfg.Store.View(func(tx domain.Tx) error {
 		err := record.Each(tx, func(r record.Record) (bool, error) {
@@ -81,7 +96,7 @@ func (svc *Queue) loadWanted() error {
 			return true, nil
 		})
 		// An unreadable handoff must not keep the stored requests from being resumed.
-		requestsErr := tx.Each(table.FilesAsked, domain.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+		requestsErr := stored.EachID(tx, table.FilesAsked, domain.NodeOwner, "", func(id string) (bool, error) {
 			want(domain.HandoffID(RequestJob + id))
 			return true, nil
 		})
@@ -89,30 +104,40 @@ func (svc *Queue) loadWanted() error {
 	})
 }
 
-// nowDue takes what is due and does not run.
+// nowDue takes what is due and does not run. It looks at all jobs only when the backoff of one may have ended.
 func (svc *Queue) nowDue() (due []domain.HandoffID) {
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
-	for id, c := range svc.wanted {
-		if !c.running && !time.Now().Before(c.next) {
+	now, candidates := time.Now(), slices.Values(svc.ready)
+	if !now.Before(svc.soonest) {
+		candidates, svc.soonest = maps.Keys(svc.wanted), now.Add(svc.cfg.MaxBackoff)
+	}
+	for id := range candidates {
+		switch c, isWanted := svc.wanted[id]; {
+		case !isWanted, c.running:
+		case c.next.After(now):
+			svc.wakeBy(c.next)
+		default:
 			c.running = true
 			svc.wanted[id] = c
 			due = append(due, id)
 		}
 	}
+	svc.ready = nil
 	return due
+}
+
+// wakeBy needs fetchMu.
+func (svc *Queue) wakeBy(at time.Time) {
+	if at.Before(svc.soonest) {
+		svc.soonest = at
+	}
 }
 
 func (svc *Queue) untilFetch() time.Duration {
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
-	wait := svc.cfg.MaxBackoff
-	for _, c := range svc.wanted {
-		if !c.running {
-			wait = min(wait, time.Until(c.next))
-		}
-	}
-	return wait
+	return time.Until(svc.soonest)
 }
 
 // fetch tries once to bring what is missing of one handoff, and notes how it
@@ -130,21 +155,28 @@ func (svc *Queue) fetch(ctx context.Context, id domain.HandoffID) {
 		return
 	}
 	next := fetchState{from: from}
-	if err != nil {
+	if err != nil && !c.again { // after news that came during the try, its error is out of date
 		next.tries = c.tries + 1
-		if now := svc.fetched[id]; c.again || now.Got > had.Got || now.Stored > had.Stored {
+		if errors.Is(err, ErrWillBeTold) {
+			next.tries = max(next.tries, triesUntilTold)
+		}
+		if now := svc.fetched[id]; now.Got > had.Got || now.Stored > had.Stored {
 			next.tries = 1 // the connection may be poor, but it works
 		}
 		next.next = retry.Next(next.tries, svc.cfg.Backoff, svc.cfg.MaxBackoff)
 		svc.cfg.Log.Debug("a packet is not here yet", "handoff", id, "tries", next.tries, "err", err)
 	}
 	svc.wanted[id] = next
+	svc.ready = append(svc.ready, id)
 }
 
 // Reached tells the service that the node of a balai answers again: what was to be fetched
 // from there is tried at once.
 func (svc *Queue) Reached(balai domain.BalaiCode) {
-	svc.retryFetches(func(c fetchState) bool { return c.from == balai })
+	svc.retryFetches(func(c fetchState) bool {
+		isFirstTry := c.running && c.from == "" // whom it asks is known only afterwards
+		return c.from == balai || isFirstTry
+	})
 }
 
 // RetryAll tries all fetches now.
@@ -161,6 +193,7 @@ func (svc *Queue) retryFetches(which func(fetchState) bool) {
 		if which(c) {
 			c.next, c.tries, c.again = time.Time{}, 0, c.running
 			svc.wanted[id] = c
+			svc.ready = append(svc.ready, id)
 		}
 	}
 	loop.Wake(svc.arrivals)

@@ -24,14 +24,16 @@ func (a Request) Awaits(d domain.Document) bool {
 	return d.Awaited && d.Sender == a.From && d.SentWith == a.Handoff
 }
 
-// Awaited returns the documents to fetch: first one that was interrupted, then papers, then photos, the newest first.
+// Awaited returns the documents to fetch: first those that were interrupted, then papers, then photos, the newest first.
 func (a Request) Awaited(tx domain.Tx) ([]domain.Document, error) {
-	docs, err := stored.Rows[domain.Document](tx, table.Documents, a.Case)
+	docs, err := domain.DocumentsTable.Rows(tx, a.Case)
 	docs = slices.DeleteFunc(docs, func(d domain.Document) bool { return !a.Awaits(d) })
 	rank := func(d domain.Document) int {
 		switch {
 		case d.ID == a.Current:
 			return 0
+		case slices.Contains(a.Bundle, d.ID):
+			return slices.Index(a.Bundle, d.ID) - len(a.Bundle)
 		case d.Kind != "photo":
 			return 1
 		}
@@ -66,9 +68,19 @@ type Request struct {
 	Case       domain.CaseID       `json:"case,omitempty"`      // of documents
 	Progressed time.Time           `json:"progressed,omitzero"` // of documents: when the last one came
 	Current    domain.DocumentID   `json:"current,omitempty"`   // the document in AskedFile, at either end
+	Bundle     []domain.DocumentID `json:"bundle,omitempty"`    // instead of Current, if that file holds several
 	Sealed     *packet.SealedFile  `json:"sealed,omitempty"`    // of a confirmation: that file
 	Listed     []domain.DocumentID `json:"listed,omitempty"`    // of a confirmation: documents that addenda or a copy listed
 	Version    uint64              `json:"version,omitempty"`   // grows when it is made again, so that an earlier answer does not end it
+}
+
+var FilesAskedTable = stored.Table[Request]{Name: table.FilesAsked}
+
+// RequestsAbout returns the requests to a balai for parts of a case, in no order. It decodes only the rows that have
+// changed since the last call. The caller must not change them.
+func (svc *Queue) RequestsAbout(tx domain.Tx, handle string, from domain.BalaiCode) ([]*Request, error) {
+	whole := func(a Request) *Request { return &a }
+	return svc.requests.Select(tx, FilesAskedTable.ReadOnly, whole, func(a *Request) bool { return a.Handle == handle && a.From == from })
 }
 
 // FetchID names a in the fetch loop.
@@ -90,7 +102,7 @@ func isAboutDocuments(id domain.HandoffID) bool {
 // UpdateRequest changes a request, unless an erasure has ended it.
 func UpdateRequest(tx domain.Tx, id string, change func(*Request)) error {
 	var a Request
-	if found, err := tx.Get(table.FilesAsked, domain.NodeOwner, id, &a); err != nil || !found {
+	if found, err := FilesAskedTable.Get(tx, domain.NodeOwner, id, &a); err != nil || !found {
 		return err
 	}
 	before := a
@@ -98,7 +110,7 @@ func UpdateRequest(tx domain.Tx, id string, change func(*Request)) error {
 	if reflect.DeepEqual(before, a) {
 		return nil
 	}
-	return tx.Put(table.FilesAsked, domain.NodeOwner, id, a)
+	return FilesAskedTable.Put(tx, domain.NodeOwner, id, a)
 }
 
 func (svc *Queue) DeleteRequest(tx domain.Tx, a Request) error {
@@ -119,19 +131,19 @@ func AskedFile(id string) string {
 
 // Request stores a request and wakes the fetch loop.
 func (svc *Queue) Request(tx domain.Tx, a Request) error {
-	earlier, err := stored.Row[Request](tx, table.FilesAsked, domain.NodeOwner, a.ID())
+	earlier, err := FilesAskedTable.Row(tx, domain.NodeOwner, a.ID())
 	if err != nil {
 		return err
 	}
 	a.Version = earlier.Version + 1
 	svc.Schedule(tx, a.FetchID())
-	return tx.Put(table.FilesAsked, domain.NodeOwner, a.ID(), a)
+	return FilesAskedTable.Put(tx, domain.NodeOwner, a.ID(), a)
 }
 
 // StopAsking ends the requests for parts of a case that is erased.
 func (svc *Queue) StopAsking(ctx context.Context, handle string) error {
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		all, err := stored.Rows[Request](tx, table.FilesAsked, domain.NodeOwner)
+		all, err := FilesAskedTable.Rows(tx, domain.NodeOwner)
 		for _, a := range all {
 			if a.Handle == handle {
 				// The downloads of an erased person are all deleted, even if deleting one of them fails.

@@ -8,8 +8,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/referrals/handoff/internal/outbox"
 	"serasi/node/referrals/handoff/internal/packet"
 	"serasi/node/referrals/handoff/internal/packet/fetch"
@@ -25,7 +23,7 @@ func (svc *Service) takeLostDocuments(ctx context.Context, a fetch.Request, plai
 	}
 	var here []domain.Document
 	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		here, err = stored.Rows[domain.Document](tx, table.Documents, owner)
+		here, err = domain.DocumentsTable.Rows(tx, owner)
 		return err
 	})
 	if err != nil {
@@ -172,7 +170,7 @@ func (svc *Service) isMissingHere(tx domain.Tx, handle string) (bool, error) {
 	}
 	here, err1 := svc.cfg.Records.CaseOf(tx, handle)
 	comes, err2 := svc.cfg.Aligner.AwaitsNewerFile(tx, handle, 0)
-	requests, err3 := stored.Rows[fetch.Request](tx, table.FilesAsked, domain.NodeOwner)
+	requests, err3 := fetch.FilesAskedTable.Rows(tx, domain.NodeOwner)
 	asked := slices.ContainsFunc(requests, func(a fetch.Request) bool { return a.Handle == handle && a.For != "" })
 	return here == "" && !comes && !asked, errors.Join(err1, err2, err3)
 }

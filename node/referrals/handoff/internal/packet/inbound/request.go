@@ -9,7 +9,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/packet"
@@ -26,7 +25,7 @@ const maxRefusals = 5
 // fetchAsked brings one part that was asked for.
 func (svc *Service) fetchAsked(ctx context.Context, id string) (from domain.BalaiCode, err error) {
 	var a fetch.Request
-	found, err := svc.cfg.Records.ReadRow(table.FilesAsked, id, &a)
+	found, err := svc.cfg.Records.ReadRow(fetch.FilesAskedTable, id, &a)
 	if err != nil {
 		return a.From, err
 	}
@@ -92,14 +91,14 @@ func (svc *Service) doneAsking(ctx context.Context, a fetch.Request) error {
 		return err
 	}
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		now, err := stored.Row[fetch.Request](tx, table.FilesAsked, domain.NodeOwner, a.ID())
+		now, err := fetch.FilesAskedTable.Row(tx, domain.NodeOwner, a.ID())
 		if err != nil || now.Version > a.Version {
 			return err
 		}
 		if err := tx.Delete(table.FilesAsked, domain.NodeOwner, a.ID()); err != nil || a.For == "" {
 			return err
 		}
-		others, err := stored.Rows[fetch.Request](tx, table.FilesAsked, domain.NodeOwner)
+		others, err := fetch.FilesAskedTable.Rows(tx, domain.NodeOwner)
 		more := slices.ContainsFunc(others, func(other fetch.Request) bool { return other.For == a.For })
 		rec, also := record.Need(tx, a.For)
 		if err = errors.Join(err, also); err != nil || more || rec.Case != "" {

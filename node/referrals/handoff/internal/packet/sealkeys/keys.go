@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/outbox"
@@ -23,7 +24,7 @@ import (
 const keyOwner = "sealing key "
 
 // keysRow is the row of Settings that holds the keyList.
-const keysRow = "sealing keys"
+var keysRow = stored.Setting[keyList]{ID: "sealing keys"}
 
 // IsSealingKey reports whether a row holds a private sealing key. No backup may
 // hold one: what was sealed to a key must die with it.
@@ -36,6 +37,8 @@ type sealingKey struct {
 	Private []byte    `json:"private"`
 	Created time.Time `json:"created"`
 }
+
+var keysTable = stored.Table[sealingKey]{Name: table.Settings}
 
 // keyList is the row that names the keys there are, oldest first.
 type keyList struct {
@@ -66,14 +69,14 @@ func keepKey(tx domain.Tx, key hpke.PrivateKey, now time.Time) error {
 	}
 	id := ledger.KeyIDOf(key.PublicKey().Bytes())
 	var list keyList
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, keysRow, &list); err != nil {
+	if _, err := keysRow.Get(tx, &list); err != nil {
 		return fmt.Errorf("read the list of sealing keys: %w", err)
 	}
 	list.Keys = append(list.Keys, keyNote{ID: id, Created: now.UTC()})
-	if err := tx.Put(table.Settings, domain.NodeOwner, keysRow, list); err != nil {
+	if err := keysRow.Put(tx, list); err != nil {
 		return fmt.Errorf("write the list of sealing keys: %w", err)
 	}
-	return tx.Put(table.Settings, keyOwner+id.String(), "key", sealingKey{Private: private, Created: now.UTC()})
+	return keysTable.Put(tx, keyOwner+id.String(), "key", sealingKey{Private: private, Created: now.UTC()})
 }
 
 // Keys returns the keyring of this node as it is now.
@@ -81,7 +84,7 @@ func (svc *Rotator) Keys() envelope.Keyring {
 	return func(id ledger.KeyID) (key hpke.PrivateKey) {
 		err := svc.cfg.Store.View(func(tx domain.Tx) error {
 			var row sealingKey
-			found, err := tx.Get(table.Settings, keyOwner+id.String(), "key", &row)
+			found, err := keysTable.Get(tx, keyOwner+id.String(), "key", &row)
 			if err != nil || !found {
 				return err
 			}
@@ -200,11 +203,11 @@ func (svc *Rotator) DestroyOldKeys(ctx context.Context) error {
 	svc.cfg.Log.Info("sealing keys are destroyed", "keys", len(old))
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		var list keyList
-		if _, err := tx.Get(table.Settings, domain.NodeOwner, keysRow, &list); err != nil {
+		if _, err := keysRow.Get(tx, &list); err != nil {
 			return fmt.Errorf("read the list of sealing keys: %w", err)
 		}
 		list.Keys = slices.DeleteFunc(list.Keys, func(k keyNote) bool { return slices.Contains(old, k.ID) })
-		return tx.Put(table.Settings, domain.NodeOwner, keysRow, list)
+		return keysRow.Put(tx, list)
 	})
 }
 
@@ -216,7 +219,7 @@ func oldKeys(tx domain.Tx, inForce ledger.KeyID) (old []ledger.KeyID, err error)
 		return nil, err
 	}
 	var list keyList
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, keysRow, &list); err != nil {
+	if _, err := keysRow.Get(tx, &list); err != nil {
 		return nil, fmt.Errorf("read the list of sealing keys: %w", err)
 	}
 	newest := slices.IndexFunc(list.Keys, func(k keyNote) bool { return k.ID == inForce })

@@ -33,7 +33,7 @@ func (svc *Service) RemoveFromPrepared(ctx context.Context, cases []domain.CaseI
 	gone := func(id domain.CaseID) bool { return slices.Contains(cases, id) }
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		due := map[string]referral.Draft{}
-		err := tx.All(table.Prepared, func(owner, _ string, decode func(any) error) (bool, error) {
+		err := referral.PreparedTable.ScanAll(tx, func(owner, _ string, decode func(*referral.Draft) error) (bool, error) {
 			if gone(domain.CaseID(owner)) {
 				return true, nil // gone with its key
 			}
@@ -73,7 +73,7 @@ func (svc *Service) RemoveFromPrepared(ctx context.Context, cases []domain.CaseI
 const maxPrepared = 500
 
 // preparedRow is the row of Settings that counts what was ever prepared.
-const preparedRow = "prepared counter"
+var preparedRow = stored.Setting[int]{ID: "prepared counter"}
 
 var errNoPrepared = domain.NotFound.Because("there is nothing prepared under this number")
 
@@ -82,6 +82,8 @@ type draftPlace struct {
 	Owner string `json:"owner"`
 	Open  bool   `json:"open"`
 }
+
+var preparedIndexTable = stored.Table[draftPlace]{Name: table.PreparedIndex}
 
 // Prepare keeps an offer, a letter to a partner or an answer for the head of the balai
 // to decide.
@@ -94,7 +96,7 @@ func (svc *Service) Prepare(ctx context.Context, by domain.Actor, in referral.Ne
 	var before int
 	err := svc.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		if waiting, err = openPreparedIDs(tx); err == nil {
-			_, err = tx.Get(table.Settings, domain.NodeOwner, preparedRow, &before)
+			_, err = preparedRow.Get(tx, &before)
 		}
 		return err
 	})
@@ -104,13 +106,13 @@ func (svc *Service) Prepare(ctx context.Context, by domain.Actor, in referral.Ne
 	return svc.keepPrepared(ctx, by, in, func(r *domain.GuardedTx) (referral.Draft, error) {
 		p := referral.Draft{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.cfg.Records.Now()}
 		var made int
-		if _, err := r.Get(table.Settings, domain.NodeOwner, preparedRow, &made); err != nil {
+		if _, err := preparedRow.Get(r, &made); err != nil {
 			return p, err
 		}
 		if len(waiting)+made-before >= maxPrepared { // what others prepared since the view counts, too
 			return p, domain.TooMany.Because("too much waits for the head already; have some of it decided first")
 		}
-		return p, r.Put(table.Settings, domain.NodeOwner, preparedRow, made+1)
+		return p, preparedRow.Put(r, made+1)
 	})
 }
 
@@ -462,7 +464,7 @@ func (svc *Service) returnOrDropPrepared(
 }
 
 func preparedPlaceOf(tx domain.Tx, id string) (draftPlace, error) {
-	return stored.Need[draftPlace](tx, table.PreparedIndex, domain.NodeOwner, id, errNoPrepared)
+	return preparedIndexTable.Need(tx, domain.NodeOwner, id, errNoPrepared)
 }
 
 func loadPrepared(tx domain.Tx, id string) (p referral.Draft, err error) {
@@ -470,7 +472,7 @@ func loadPrepared(tx domain.Tx, id string) (p referral.Draft, err error) {
 	if err != nil {
 		return p, err
 	}
-	return stored.Need[referral.Draft](tx, table.Prepared, mark.Owner, id, errNoPrepared)
+	return referral.PreparedTable.Need(tx, mark.Owner, id, errNoPrepared)
 }
 
 // preparedAbout returns the ids that the access check has to judge for a preparation, and its version.
@@ -486,13 +488,13 @@ func PutPrepared(tx domain.Tx, owner string, p referral.Draft) error {
 			return fmt.Errorf("move prepared %s: %w", p.ID, err)
 		}
 	}
-	if err := tx.Put(table.Prepared, owner, p.ID, p); err != nil {
+	if err := referral.PreparedTable.Put(tx, owner, p.ID, p); err != nil {
 		return fmt.Errorf("write prepared %s: %w", p.ID, err)
 	}
-	return tx.Put(table.PreparedIndex, domain.NodeOwner, p.ID, draftPlace{Owner: owner, Open: p.Open()})
+	return preparedIndexTable.Put(tx, domain.NodeOwner, p.ID, draftPlace{Owner: owner, Open: p.Open()})
 }
 
 // openPreparedIDs returns the ids of what waits.
 func openPreparedIDs(tx domain.Tx) ([]string, error) {
-	return stored.IDsWhere(tx, table.PreparedIndex, func(m draftPlace) bool { return m.Open })
+	return preparedIndexTable.IDsWhere(tx, func(m draftPlace) bool { return m.Open })
 }

@@ -1,14 +1,9 @@
 package drafts
 
 import (
-	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/domain"
-	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/handoff/internal/checks/permission"
@@ -24,7 +19,7 @@ func openProposals(tx domain.Tx, rec record.Record) ([]referral.Draft, error) {
 	if rec.Held == "" || rec.Erased {
 		return nil, nil
 	}
-	list, err := stored.Rows[referral.Draft](tx, table.Prepared, domain.CaseID(rec.Held))
+	list, err := referral.PreparedTable.Rows(tx, domain.CaseID(rec.Held))
 	list = slices.DeleteFunc(list, func(p referral.Draft) bool { return p.What.Handoff != rec.ID || !p.Open() })
 	slices.SortStableFunc(list, func(a, b referral.Draft) int { return a.Created.Compare(b.Created) })
 	return list, err
@@ -84,7 +79,7 @@ func (svc *Service) firstTry(r *domain.GuardedTx, by domain.Actor, in referral.N
 
 // sameOffer finds an open offer of the same kind, for the same people and to the same balai.
 func sameOffer(tx domain.Tx, o referral.NewOffer) (referral.Draft, bool, error) {
-	list, err := stored.Rows[referral.Draft](tx, table.Prepared, o.Cases[0])
+	list, err := referral.PreparedTable.Rows(tx, o.Cases[0])
 	p, found := domain.First(list, func(p referral.Draft) bool {
 		other := p.What.Offer
 		if other == nil || !p.Open() {
@@ -171,48 +166,4 @@ func (svc *Service) endProposals(tx domain.Tx, rec record.Record, isOver func(re
 		}
 	}
 	return nil
-}
-
-// endPassed ends the proposals whose step has passed, if a handoff was written to after a moment.
-func (svc *Service) endPassed(ctx context.Context, since rowcache.Moment) error {
-	var due []domain.HandoffID
-	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		due, err = svc.handoffsWithPassedProposal(tx, since)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	var failures []error // one handoff that cannot be written does not hold up the others
-	for _, id := range due {
-		err := svc.cfg.Records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
-			return svc.endProposals(tx, rec, func(p referral.Draft) bool { return svc.hasPassed(p, rec) })
-		})
-		failures = append(failures, err)
-	}
-	return errors.Join(failures...)
-}
-
-func (svc *Service) handoffsWithPassedProposal(tx domain.Tx, since rowcache.Moment) (due []domain.HandoffID, _ error) {
-	isWritten := false
-	if since.Written(tx, table.Handoffs, func(_, _ string) { isWritten = true }) && !isWritten {
-		return nil, nil
-	}
-	open, err := allOpen(tx)
-	if err != nil {
-		return nil, err
-	}
-	for _, p := range open {
-		if p.What.Handoff == "" {
-			continue
-		}
-		rec, found, err := record.Load(tx, p.What.Handoff)
-		if err != nil {
-			return nil, err
-		}
-		if found && svc.hasPassed(p, rec) {
-			due = append(due, rec.ID)
-		}
-	}
-	return due, nil
 }

@@ -169,7 +169,7 @@ func (svc *Service) relativeAtSource(tx domain.Tx, rec record.Record, k caseload
 
 // newestTransfer returns the last offer of a case to a balai, or the zero record.
 func newestTransfer(tx domain.Tx, id domain.CaseID, to domain.BalaiCode) (newest record.Record, err error) {
-	err = tx.Each(table.CaseHandoffs, string(id), "", func(h string, _ func(any) error) (bool, error) {
+	err = stored.EachID(tx, table.CaseHandoffs, id, "", func(h string) (bool, error) {
 		rec, _, err := record.Load(tx, domain.HandoffID(h))
 		if rec.Kind == referral.Transfer && rec.To == to && !newest.IsLeaving() {
 			newest = rec
@@ -288,7 +288,7 @@ func (svc *Service) linkedCase(tx domain.Tx, rec record.Record, l record.FamilyL
 	if c.ID == "" {
 		return c, err
 	}
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, id)
+	steps, err := domain.StepsTable.Rows(tx, id)
 	wasThere := func(s domain.HistoryEntry) bool {
 		return s.Balai == rec.From || s.What == domain.Came && s.Other == rec.From
 	}

@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
 )
@@ -46,7 +44,7 @@ func (svc *Service) incomingTransfers(r *domain.GuardedTx, rec record.Record) (i
 }
 
 func (svc *Service) outgoingTransfers(r *domain.GuardedTx, rec record.Record) (ids []domain.HandoffID, _ error) {
-	relations, err := stored.Rows[caseload.Relation](r, table.Relations, rec.Case)
+	relations, err := caseload.RelationsTable.Rows(r, rec.Case)
 	if err != nil {
 		return nil, err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
@@ -76,7 +75,7 @@ func notesToRepeat(tx domain.Tx, id domain.HandoffID) (rec record.Record, p reco
 		return rec, p, nil
 	}
 	var c domain.Case
-	found, err := tx.Get(table.Cases, string(rec.Case), string(rec.Case), &c)
+	found, err := domain.CasesTable.Get(tx, rec.Case, rec.Case, &c)
 	if !found {
 		return rec, record.Correspondence{}, err
 	}

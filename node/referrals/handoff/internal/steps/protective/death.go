@@ -5,8 +5,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/data/stored"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
@@ -42,7 +40,7 @@ func isDeathOutdated(tx domain.Tx, rec record.Record) (bool, error) {
 // isTakenBackHere is for the destination, whose copy may simply never have had the death. Its staff take a death back after
 // the handover, or by agreeing to the notice of a sender that runs release 1.0.
 func isTakenBackHere(tx domain.Tx, rec record.Record, c domain.Case) (bool, error) {
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	takenBack := caseload.Bundle{Case: c, Steps: steps}.DeathTakenBack()
 	return !takenBack.IsZero() && !takenBack.Before(rec.Stopped), err
 }

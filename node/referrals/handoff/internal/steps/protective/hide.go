@@ -52,7 +52,7 @@ func (svc *Service) tellHiding(tx domain.Tx, rec record.Record) error {
 		return err
 	}
 	first := rec.HiddenAt == nil
-	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, rec.Case)
+	steps, err := domain.StepsTable.Rows(tx, rec.Case)
 	if err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func (svc *Service) receiveHide(tx domain.Tx, from domain.BalaiCode, m hideMessa
 
 // hadCase reports whether a balai was the other end of a transfer of c that was accepted.
 func (svc *Service) hadCase(tx domain.Tx, balai domain.BalaiCode, c domain.Case) (had bool, err error) {
-	err = tx.Each(table.CaseHandoffs, string(c.ID), "", func(id string, _ func(any) error) (bool, error) {
+	err = stored.EachID(tx, table.CaseHandoffs, c.ID, "", func(id string) (bool, error) {
 		rec, _, err := record.Load(tx, domain.HandoffID(id))
 		had = rec.Kind == referral.Transfer && rec.Accepted && rec.Other() == balai
 		return !had, err

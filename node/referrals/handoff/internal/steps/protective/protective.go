@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/rowcache"
+	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/handoff/internal/checks/mayleave"
@@ -52,14 +53,14 @@ type Service struct {
 	dangers   *peerqueue.Post
 	holds     *peerqueue.Post
 
-	standingMu    sync.Mutex      // held by FollowStanding, and guards the two below
-	standingSeen  rowcache.Moment // up to which writes were followed
-	standingBegun bool            // all handoffs were looked at once
+	standingMu    sync.Mutex        // held by FollowStanding, and guards the two below
+	follower      rowcache.Follower // of what FollowStanding has read for each handoff
+	standingBegun bool              // all handoffs were looked at once
 }
 
 // New returns a Service that has joined the courier.
 func New(cfg Config) *Service {
-	svc := &Service{cfg: cfg}
+	svc := &Service{cfg: cfg, follower: rowcache.Follower{Rows: []table.Name{table.Handoffs}}}
 	svc.joinDangers()
 	svc.joinStandings()
 	svc.joinHolds()

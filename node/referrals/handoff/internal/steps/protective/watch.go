@@ -3,13 +3,12 @@ package protective
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
+	"time"
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/record"
@@ -40,15 +39,14 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 	svc.standingMu.Lock()
 	defer svc.standingMu.Unlock()
 	var due, toHide []domain.HandoffID
-	var now rowcache.Moment
-	var failed error // one handoff that fails holds back no other
-	err := svc.cfg.Store.View(func(tx domain.Tx) error {
-		now = rowcache.MomentOf(tx)
-		list, err := svc.touched(tx)
-		for _, rec := range list {
+	failed := svc.cfg.Store.View(func(tx domain.Tx) error {
+		return record.Follow(tx, &svc.follower, time.Time{}, func(tx domain.Tx, rec record.Record) error {
+			if !isWatched(rec) {
+				return nil
+			}
 			if isHidingDue(rec) {
 				toHide = append(toHide, rec.ID)
-				continue
+				return nil
 			}
 			stop, err1 := svc.stopToFollow(tx, rec)
 			hide, err2 := svc.hidingToTell(tx, rec)
@@ -56,77 +54,33 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 			outdated, err4 := isDeathOutdated(tx, rec)
 			offered, err5 := offerToHide(tx, rec)
 			holds, err6 := svc.holdsToTell(tx, rec)
-			failed = errors.Join(failed, err1, err2, err3, err4, err5, err6)
 			isDue := stop != nil || hide || marked || outdated || offered != nil || len(holds) > 0
 			if isDue {
 				due = append(due, rec.ID)
 			}
-		}
-		return err
+			return errors.Join(err1, err2, err3, err4, err5, err6)
+		})
 	})
+	// Each step protects the person, so one that fails holds back no other.
+	take := func(id domain.HandoffID, steps ...func(domain.Tx, record.Record) error) {
+		for _, step := range steps {
+			if err := svc.cfg.Records.Update(ctx, id, step); err != nil {
+				svc.follower.Outdate(record.KeyOf(id))
+				failed = errors.Join(failed, err)
+			}
+		}
+	}
 	for _, id := range due {
-		// Each of these protects the person, so one that fails holds back no other.
-		stopErr := svc.cfg.Records.Update(ctx, id, svc.followStop)
-		hideErr := svc.cfg.Records.Update(ctx, id, svc.tellHiding)
-		dangerErr := svc.cfg.Records.Update(ctx, id, svc.followDanger)
-		deathErr := svc.cfg.Records.Update(ctx, id, svc.followDeathAfterEnd)
-		offerErr := svc.cfg.Records.Update(ctx, id, svc.askToHideOffer)
-		holdErr := svc.cfg.Records.Update(ctx, id, svc.tellHolds)
-		failed = errors.Join(failed, stopErr, hideErr, dangerErr, deathErr, offerErr, holdErr)
+		take(id, svc.followStop, svc.tellHiding, svc.followDanger, svc.followDeathAfterEnd, svc.askToHideOffer, svc.tellHolds)
 	}
 	for _, id := range toHide {
-		hideErr := svc.cfg.Records.Update(ctx, id, hideEndedOffer)
-		failed = errors.Join(failed, hideErr)
+		take(id, hideEndedOffer)
 	}
-	if err = errors.Join(err, failed); err == nil {
-		svc.standingSeen, svc.standingBegun = now, true
-	}
-	return err
+	svc.standingBegun = svc.standingBegun || failed == nil
+	return failed
 }
 
 func isWatched(rec record.Record) bool { return !rec.Erased && (rec.Case != "" || isHidingDue(rec)) }
-
-// touched returns the handoffs whose person may stand differently than at the last look.
-func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
-	ids, cases, stops := map[domain.HandoffID]bool{}, map[string]bool{}, map[string]bool{}
-	known := svc.standingSeen.Written(tx, table.Handoffs, func(_, id string) { ids[domain.HandoffID(id)] = true }) &&
-		svc.standingSeen.Written(tx, table.Cases, func(owner, _ string) { cases[owner] = true })
-	for _, t := range []table.Name{table.Limits, table.Consents, table.Decisions, table.FormAnswers, table.Dangers, table.Holds} {
-		known = known && svc.standingSeen.Written(tx, t, func(owner, _ string) { stops[owner] = true })
-	}
-	if !known {
-		return record.Where(tx, isWatched)
-	}
-	delete(ids, "") // it stands for the rows of an erased owner, which are never handoffs
-
-	for id := range stops { // a stop, like a mark of danger, counts for all cases of its person
-		c, err := domain.CaseOf(tx, domain.CaseID(id))
-		if errors.Is(err, domain.NotFound) {
-			continue
-		}
-		all, also := domain.CasesIncludingConfidential(tx, c)
-		if err = errors.Join(err, also); err != nil {
-			return nil, err
-		}
-		for _, one := range all {
-			cases[string(one.ID)] = true
-		}
-	}
-	for id := range cases {
-		readErr := tx.Each(table.CaseHandoffs, id, "", func(h string, _ func(any) error) (bool, error) {
-			ids[domain.HandoffID(h)] = true
-			return true, nil
-		})
-		err = errors.Join(err, readErr)
-	}
-	for _, id := range slices.Sorted(maps.Keys(ids)) {
-		rec, _, also := record.Load(tx, id)
-		if err = errors.Join(err, also); isWatched(rec) {
-			list = append(list, rec)
-		}
-	}
-	return list, err
-}
 
 // openStandings are the stops and the hidden cases that another balai must know of.
 type openStandings struct{ *Service }

@@ -179,7 +179,7 @@ func (svc *Service) releaseSummary(tx domain.Tx, rec record.Record) (none disclo
 		}
 		return svc.cfg.Disclosure.ToCustodian(tx, rec.Case, rec.To)
 	}
-	queued, err := outbox.PendingOf(tx, outbox.OfHandoff(rec.ID))
+	queued, err := outbox.OpenOf(tx, rec.ID)
 	if err != nil {
 		return none, err
 	}
