@@ -43,8 +43,8 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir "$scratch/tree"
-# Only tests need the earlier releases' data folders, which would be most of a client's download.
-git archive "$from" -- . ':!testdata/golden/releases' | tar -x -C "$scratch/tree"
+# A client runs none of our tests. They and the earlier releases' data folders would be most of its download.
+git archive "$from" -- . ':!testdata/golden/releases' ':!*_test.go' | tar -x -C "$scratch/tree"
 (
     cd "$scratch/tree"
     # Only imports: the same letters within other strings are signed, or on the wire.
