@@ -62,6 +62,11 @@ type History struct {
 
 	// Evidence is the part that the node stores, and gives back after a restart.
 	Evidence Evidence
+	// LastRan is when the node last examined itself before this start; zero if that is not known.
+	LastRan time.Time
+
+	began     time.Time            // of the first examination
+	unrefound map[string]time.Time // the stored onsets of faults that no examination has found again yet
 
 	since map[key]time.Time
 	terms []sample // one a term, of the last hour
@@ -90,6 +95,7 @@ type fault struct {
 	observation
 	check *check
 	since time.Time
+	shown time.Time // since when it counts towards the check's wait
 	told  bool
 	roots []*fault
 }
@@ -158,21 +164,9 @@ func (h *History) Examine(f Facts) Checkup {
 	all = withoutEchoes(withoutPlanned(f, all))
 	h.recordOnset(all, f.Now)
 	for _, x := range all {
-		x.told = x.atOnce || domain.Elapsed(f.Now, x.since) >= h.patience(x.check)
+		x.told = x.atOnce || domain.Elapsed(f.Now, x.shown) >= h.patience(x.check)
 	}
-	explains := map[*fault][]string{}
-	for _, x := range all {
-		if !x.told {
-			continue
-		}
-		x.roots = rootsOf(x.check.causes, x.about, all)
-		for _, r := range x.roots {
-			if x.worst() == Grave {
-				r.severity = Grave
-			}
-			explains[r] = append(explains[r], x.check.code)
-		}
-	}
+	explains := explain(all)
 	for _, x := range all {
 		if len(explains[x]) > 0 || x.told && len(x.roots) == 0 { // a cause appears as soon as one of its effects is due
 			c.Findings = append(c.Findings, x.finding(f, explains[x]))
@@ -185,25 +179,6 @@ func (h *History) Examine(f Facts) Checkup {
 	c.RoundTrips = h.sampleTrips(c)
 	c.Reminders = h.remind(f)
 	return c
-}
-
-// recordOnset records when each fault began, and forgets those that are
-// gone.
-func (h *History) recordOnset(all []*fault, now time.Time) {
-	next, durable := map[key]time.Time{}, map[string]time.Time{}
-	for _, x := range all {
-		k := key{subject{x.check.code, x.about}, x.repeats}
-		x.since = now
-		if t, ok := h.since[k]; ok && t.Before(now) {
-			x.since = t
-		}
-		if x.durable() {
-			x.since = earliest(h.Evidence.Onsets[x.onsetName()], x.since)
-			durable[x.onsetName()] = x.since
-		}
-		next[k] = x.since
-	}
-	h.since, h.Evidence.Onsets = next, durable
 }
 
 // Faults names what the last examination found, also what is not reported yet.
@@ -220,36 +195,6 @@ func (h *History) patience(k *check) time.Duration {
 		return min(h.Patience, k.after)
 	}
 	return k.after
-}
-
-// rootsOf returns the deepest faults that explain one about a balai with these
-// causes. If a cause is absent, it searches the causes of that cause.
-func rootsOf(causes []string, about domain.BalaiCode, all []*fault) (roots []*fault) {
-	add := func(more []*fault) {
-		for _, r := range more {
-			if !slices.Contains(roots, r) {
-				roots = append(roots, r)
-			}
-		}
-	}
-	for _, code := range causes {
-		there := false
-		for _, x := range all {
-			if x.check.code != code || about != "" && x.about != "" && x.about != about {
-				continue
-			}
-			there = true
-			if deeper := rootsOf(x.check.causes, x.about, all); len(deeper) > 0 {
-				add(deeper)
-			} else {
-				add([]*fault{x})
-			}
-		}
-		if i := slices.IndexFunc(checks, func(k check) bool { return k.code == code }); !there && i >= 0 {
-			add(rootsOf(checks[i].causes, about, all))
-		}
-	}
-	return roots
 }
 
 func (x *fault) worst() Severity { return cmp.Or(x.severity, x.check.severity) }

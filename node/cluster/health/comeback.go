@@ -27,11 +27,11 @@ var (
 
 // noteComebacks sets Returned in the peers of f, and drops what they still state about an outage that has just ended.
 func (w *Watcher) noteComebacks(f Facts) {
-	lacksMajority := f.Group.Leader == ""
-	if lacksMajority {
+	if f.Group.Leader == "" {
 		w.leaderless = f.Now
 	}
-	isMajorityBack := !lacksMajority && domain.Elapsed(f.Now, w.leaderless) < f.settleTime()
+	// This includes the election that follows the voters' return, when this node no longer finds the majority lost.
+	wasLeaderless := domain.Elapsed(f.Now, w.leaderless) < f.settleTime()
 	comebacks := map[domain.BalaiCode]comeback{}
 	for i, p := range f.Peers {
 		comebacks[p.Code] = w.comebackOf(f, p)
@@ -40,7 +40,7 @@ func (w *Watcher) noteComebacks(f Facts) {
 		switch {
 		case f.Peers[i].Returned:
 			f.Peers[i].Said = p.Said.without(ofBeingCutOff)
-		case isMajorityBack:
+		case wasLeaderless:
 			f.Peers[i].Said = p.Said.without(ofNoMajority)
 		}
 	}

@@ -303,3 +303,6 @@ func isStated(e HealthEvent) bool {
 	stated := []EventKind{EventOutage, EventPlanned, EventPartition, EventFault, EventBackupFailed, EventUpgradeFailed}
 	return !e.End.IsZero() && slices.Contains(stated, e.Kind)
 }
+
+// LastSeen is when the node last recorded what it saw; zero if it never has.
+func (l *EventLog) LastSeen() time.Time { return l.state.Seen }

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 )
 
@@ -16,7 +15,7 @@ type Evidence struct {
 	Format  int                   `json:"v"`
 	Reached reached               `json:"reached,omitzero"`
 	Items   map[ItemID]storedItem `json:"items,omitempty"`
-	Onsets  map[string]time.Time  `json:"onsets,omitempty"` // when each durable fault began, by onsetName
+	Onsets  map[string]time.Time  `json:"onsets,omitempty"` // when each fault began, by onsetName
 
 	Space      map[string][]spaceSample `json:"space,omitempty"`
 	LocalLinks []string                 `json:"localLinks,omitempty"`
@@ -47,16 +46,6 @@ func (e *Evidence) noteReached(f Facts) {
 		e.Reached = reached{Address: a.At, Relayed: a.Closed, At: stamp(f.Now)}
 	}
 }
-
-// durableChecks find faults of what is stored, which last through a restart. Faults of connections do not: every node
-// has them for some seconds after its start.
-var durableChecks = slices.Concat(diskChecks, workChecks, keepingChecks, releaseChecks)
-
-func (x *fault) durable() bool {
-	return slices.ContainsFunc(durableChecks, func(k check) bool { return k.code == x.check.code })
-}
-
-func (x *fault) onsetName() string { return x.check.code + "/" + string(x.about) }
 
 // Encode returns e as it is stored.
 func (e Evidence) Encode() ([]byte, error) {

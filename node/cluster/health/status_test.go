@@ -77,6 +77,13 @@ func TestAServerThatStayedOnIsNotBlamedForALostMajority(t *testing.T) {
 		faulty["quorum.lost"](f)
 		statesTheLoss(f)
 	})
+	electing := func(f *health.Facts) {
+		f.Group.Leader = ""
+		statesTheLoss(f)
+	}
+	if w := l.pass(15*time.Second, electing); len(w.Those(health.Ill)) > 0 {
+		t.Errorf("during the election: %s", w.Title)
+	}
 	if w := l.pass(30*time.Second, statesTheLoss); len(w.Those(health.Ill)) > 0 {
 		t.Error(w.Title)
 	}

@@ -18,14 +18,18 @@ const (
 	// A node may state so many changes in a row. After that it earns one for each restPerPeer and member: one an hour among 41.
 	changesInARow = 12
 	restPerPeer   = 90 * time.Second
+	// recoveriesInARow is the same for the ends of critical faults, which no other change uses up.
+	recoveriesInARow = 48
 )
 
-// A Teller decides when a node states how it is: at once if something is newly wrong, soon if anything else has changed
-// that somebody would act on, and four times a day in any case. A fault that comes and goes is stated as lasting.
-// The zero value has stated nothing.
+// A Teller decides when a node states how it is: at once if something is newly wrong or a critical fault has ended, soon if
+// anything else has changed that somebody would act on, and four times a day in any case. A fault that keeps coming and
+// going is stated as lasting. The zero value has stated nothing.
 type Teller struct {
 	last Statement
 	owed time.Duration // rest that the statements up to the last have cost
+
+	owedForRecoveries time.Duration // the same, for those that ended a critical fault
 }
 
 // Due reports whether s should be stated now.
@@ -33,6 +37,8 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 	rested := domain.Elapsed(s.At, t.last.At)
 	switch {
 	case t.last.At.IsZero() || rested >= statedEvery || s.worse(t.last):
+		return true
+	case s.recovers(t.last) && t.owedForRecoveries-rested < recoveriesInARow*rest(f):
 		return true
 	case !s.Watches.equal(t.last.Watches), s.FixedAddress != t.last.FixedAddress: // another balai's readiness rests on it
 		return true
@@ -52,7 +58,12 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 
 // Told notes that s was stated.
 func (t *Teller) Told(f Facts, s Statement) {
-	t.owed = min(max(0, t.owed-domain.Elapsed(s.At, t.last.At)), changesInARow*rest(f)) + rest(f)
+	rested := domain.Elapsed(s.At, t.last.At)
+	t.owed = min(max(0, t.owed-rested), changesInARow*rest(f)) + rest(f)
+	t.owedForRecoveries = max(0, t.owedForRecoveries-rested)
+	if s.recovers(t.last) {
+		t.owedForRecoveries = min(t.owedForRecoveries, recoveriesInARow*rest(f)) + rest(f)
+	}
 	t.last = s
 }
 
@@ -65,11 +76,16 @@ func isTrue(b *bool) bool { return b != nil && *b }
 
 func rest(f Facts) time.Duration { return time.Duration(max(1, len(f.Peers))) * restPerPeer }
 
+// added reports whether now has a finding that before lacks.
+func added(now, before []StatedFinding) bool {
+	return slices.ContainsFunc(now, func(x StatedFinding) bool { return !slices.ContainsFunc(before, x.same) })
+}
+
+// recovers reports whether a critical fault of last has ended.
+func (s Statement) recovers(last Statement) bool { return added(last.Grave, s.Grave) }
+
 // worse reports whether s tells of a fault that was not in last.
 func (s Statement) worse(last Statement) bool {
-	added := func(now, before []StatedFinding) bool {
-		return slices.ContainsFunc(now, func(x StatedFinding) bool { return !slices.ContainsFunc(before, x.same) })
-	}
 	// Who is astray is about others, which must not stay so for this node's sake.
 	sameMissed := maps.EqualFunc(s.Missed, last.Missed, func(time.Time, time.Time) bool { return true })
 	sameOthers := s.Term == last.Term && slices.Equal(s.Astray, last.Astray) && sameMissed

@@ -39,7 +39,7 @@ func (m *Monitor) loadEvidence() {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.history.Evidence = evidence
+	m.history.Evidence, m.history.LastRan = evidence, m.watcher.Events.LastSeen()
 }
 
 // saveEvidence writes the evidence if it differs from saved, and returns what the file holds now.

@@ -83,7 +83,7 @@ func (p *officePlan) shutDown(at time.Time, code string) {
 }
 
 // planOffices gives each working day one outage, and people who are never punctual. It begins at 09:00 of the first day.
-// On Fridays a clock is wrong as well, and on Tuesdays a disk fills.
+// On Fridays a clock is wrong as well, on Tuesdays a disk fills, and on Thursdays the majority is lost.
 func planOffices(random *rand.Rand, midnight time.Time, days int, holidays []string, disks officeDisks) officePlan {
 	p := officePlan{disks: disks}
 	kinds, first := []string{"power", "late", "network"}, random.IntN(3)
@@ -108,6 +108,9 @@ func planOffices(random *rand.Rand, midnight time.Time, days int, holidays []str
 			from := between(14*60+35, 14*60+50)
 			p.addFault(officeFault{slices.Concat(stayOn, offAtNight)[random.IntN(5)], kind, from, from.Add(50 * time.Minute), from})
 		}
+		if day.Weekday() == time.Thursday {
+			p.addLostMajority(random, between(14*60+35, 14*60+50))
+		}
 		for _, code := range offAtNight {
 			if wasOff[code] && (fault.balai != code || !fault.from.Equal(day.Add(7*time.Hour))) {
 				p.switchOn(between(6*60+40, 7*60+20), code)
@@ -125,6 +128,26 @@ func planOffices(random *rand.Rand, midnight time.Time, days int, holidays []str
 }
 
 var afternoonFaults = map[time.Weekday]string{time.Friday: "clock", time.Tuesday: "disk"}
+
+// addLostMajority cuts the power of two voters, while the third has a slow disk.
+func (p *officePlan) addLostMajority(random *rand.Rand, from time.Time) {
+	until := from.Add(time.Duration(20+random.IntN(20)) * time.Minute)
+	voters := []string{"KPG", "PLU", "TMG"}
+	survivor := voters[random.IntN(len(voters))]
+	p.add(from.Add(-10*time.Minute), func(c *nodetest.Cluster) { slowDisk(c.Of(survivor)) })
+	p.add(until.Add(10*time.Minute), func(c *nodetest.Cluster) { c.Of(survivor).At("wal.append", nil) })
+	for _, code := range slices.DeleteFunc(voters, func(code string) bool { return code == survivor }) {
+		p.addFault(officeFault{code, "power", from, until, from})
+	}
+}
+
+// played returns the times in which a balai may count as critical. Its node needs some minutes to notice the end.
+func (p officePlan) played() (all []playedFault) {
+	for _, f := range p.faults {
+		all = append(all, playedFault{f.balai, f.from, f.until.Add(2 * time.Minute)})
+	}
+	return all
+}
 
 func (p *officePlan) addFault(f officeFault) {
 	switch {
@@ -183,6 +206,7 @@ func TestWeeksOfOffices(t *testing.T) {
 		}
 		liveUntil(t, c, plan, end)
 		checkOfficeMails(t, c, box, plan)
+		checkNoFalseFault(t, c, midnight.Add(9*time.Hour), plan.played())
 		for _, f := range plan.faults {
 			if f.isSilent() {
 				checkOfficeHistory(t, c, f)

@@ -205,6 +205,9 @@ func (o overview) hasStepAbove(balai domain.BalaiCode, code string) bool {
 func (v *pageRequest) firstStepWords(o overview) (title, step, more string) {
 	x := o.first
 	step, more = firstSentence(v.stepFor(o, x))
+	if x.Code != codeSilent { // the headline names no other fault
+		more = strings.TrimSpace(more + " " + v.T("watch.todo.fault", "fault", x.Title))
+	}
 	switch {
 	case len(x.Balais) > 1:
 		title = v.N("watch.todo.servers", len(x.Balais))
