@@ -23,8 +23,8 @@ var (
 	// is not: close the log and open it again.
 	ErrRestart = errors.New("replication: must be opened anew")
 	// ErrRejoin means that this incarnation is over: its files were lost, rolled
-	// back or damaged, and a majority without it has its events. Call Wipe and
-	// join under a new raft id. The cases of the node are not touched by that.
+	// back or damaged, or a recovery has ended it, and the others have its events. Call
+	// Wipe and join under a new raft id. The cases of the node are not touched by that.
 	ErrRejoin = errors.New("replication: must rejoin under a new raft id")
 	// ErrDamaged means that ledger.db is not what this node has written. Open rebuilds it.
 	ErrDamaged = disk.ErrDamaged

@@ -15,6 +15,12 @@ func (rep *Replica) halt(reason participation.Reason, cause error) {
 	if reason != participation.NeedsUpgrade {
 		rep.shutdown()
 	}
+	if reason == participation.Superseded {
+		select {
+		case rep.superseded <- struct{}{}:
+		default:
+		}
+	}
 }
 
 func (rep *Replica) isHalted() bool { return rep.tracker.HaltedBy() != nil }

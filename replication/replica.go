@@ -39,6 +39,8 @@ type Replica struct {
 	clock     *clock
 	checks    checkQueue
 
+	superseded chan struct{} // superseded gets a value when this node learns that the federation was recovered without it.
+
 	leadership   atomic.Pointer[leadership]
 	budgets      budgets
 	reachability reachability
@@ -130,6 +132,9 @@ func (rep *Replica) startWorkers() {
 	if len(rep.learner.introduced) > 0 && rep.learner.notInRoster() {
 		rep.Learn()
 	}
+	if rep.conf.MayRejoin != nil {
+		rep.wg.Go(rep.rejoinAfterRecovery)
+	}
 	rep.wg.Go(rep.watchPreferences)
 	rep.wg.Go(rep.watchDisk)
 	rep.wg.Go(rep.watchLeader)
@@ -150,6 +155,7 @@ func (rep *Replica) closeAfterFailedStart() error {
 // newReplica builds the parts of a replica that work without Raft. It opens no database and starts no goroutine.
 func newReplica(c Config) *Replica {
 	l := &Replica{conf: c, log: c.Log, subscribers: map[chan struct{}]struct{}{}, checks: newCheckQueue()}
+	l.superseded = make(chan struct{}, 1)
 	l.appendLock = semaphore.NewWeighted(allShares)
 	l.budgets.limit = c.Budget
 	l.leadership.Store(newLeadership())

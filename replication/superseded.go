@@ -20,9 +20,9 @@ import (
 // from an earlier day.
 var ErrReplaced = errors.New("replication: this balai has begun anew elsewhere; this node returns by: serasi restore")
 
-// ErrSuperseded means that the federation was recovered without this node. What
-// it last knew may not be what the federation knows now: a person brings it back
-// as a new incarnation.
+// ErrSuperseded means that the federation was recovered without this node. It must
+// return as a new incarnation. If it knows events that the federation lacks, only a
+// person may order that.
 var ErrSuperseded = errors.New("replication: the federation was recovered without this node; it returns by: serasi restore")
 
 // SuspectRecovery asks every member, and not just the first that answers, whether there

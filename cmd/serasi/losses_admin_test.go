@@ -223,14 +223,18 @@ func (d *disaster) restoreOneLeft() {
 	}
 }
 
-// tellOthers does what a recovery asks of every other server.
+// tellOthers does what a recovery asks: the admin of a server that has not rejoined by itself runs serasi restore.
 func (d *disaster) tellOthers(ending string) {
-	if !strings.Contains(ending, "serasi restore at every other one") {
+	if !strings.Contains(ending, "the others rejoin by themselves") {
 		return
 	}
-	virtual.Sleep(time.Minute)
+	for range 30 {
+		virtual.Sleep(2 * time.Second)
+		d.Revive() // as serasi run does
+	}
 	for _, k := range d.desks {
-		if !k.isLost && !k.isBusy {
+		isThere := !k.isLost && !k.isBusy
+		if isThere && (!k.Alive() || k.Checkup().Has("ledger.superseded")) {
 			k.restore()
 		}
 	}

@@ -51,8 +51,8 @@ type Node struct {
 	ground    *practiceGround // ground is nil unless this node is the practice copy that a real node runs for training its staff.
 }
 
-// ErrRejoin means that this node's Raft files are unusable, and that a majority of the other nodes has every
-// ledger event that it had. Call member.RejoinUnattended, which keeps all cases, and open the node again.
+// ErrRejoin means that this node's Raft files are unusable or that the federation was recovered without it, and that
+// the other nodes have every ledger event that it had. Call Rejoin, which keeps all cases, and open the node again.
 var ErrRejoin = errors.New("node: must rejoin the ledger under a new raft id")
 
 // Open starts what a node needs to work alone, and its part in the federation if it has been admitted. The features

@@ -37,6 +37,7 @@ func (n *Node) joinFederation() error {
 		ServerPlan:        n.monitor.CurrentPlan,
 		Majority:          monitor.Majority(n.monitor),
 		CannotStore:       n.monitor.CannotStore,
+		MayRejoin:         n.mayRejoin,
 		OnLedgerFailure:   n.monitor.LedgerFailed,
 		StopNode:          n.fail,
 		Fetchable: []member.Fetchable{

@@ -53,3 +53,19 @@ func (s *State) Continue(n uint64, continuation []byte) (signed []Event, err err
 	}
 	return signed, nil
 }
+
+// ChainContinuation returns the events of a continuation that begins after event n, each with the hash that it would have
+// if event n had the hash head. It checks no signature and no rule. The caller must know one of those hashes from elsewhere.
+func ChainContinuation(n uint64, head Hash, continuation []byte) (events []Event, err error) {
+	for in := bytes.NewReader(continuation); in.Len() > 0; {
+		n++
+		var e decoded
+		if err := e.read(in, n); err != nil {
+			return nil, err
+		}
+		head = chain(head, e.bytes)
+		e.Hash = head
+		events = append(events, e.Event)
+	}
+	return events, nil
+}

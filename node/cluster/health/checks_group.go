@@ -280,8 +280,9 @@ var groupChecks = []check{
 		severity: Grave,
 		known:    grouped,
 		impact:   onlyLocal,
-		step:     "Let this node return as a new instance; its cases stay.",
-		command:  "restore",
+		step: "The node rejoins by itself within minutes, if the recovered ledger has all its events. " +
+			"Otherwise run serasi restore; its cases stay.",
+		command: "restore",
 		find: func(f Facts, _ *History) []observation {
 			return observationIf(f.Group.reason() == participation.Superseded, "The federation was recovered without this node",
 				fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))

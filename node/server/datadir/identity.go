@@ -154,6 +154,12 @@ func (f *Folder) SaveIdentity(ctx context.Context, id Identity) error {
 	return f.SaveSetting(ctx, identityRow, id)
 }
 
+// StoredIdentity returns the identity as it is stored now. Folder.ID stays as it was when the folder was opened.
+func (f *Folder) StoredIdentity() (id Identity, err error) {
+	err = f.Setting(identityRow, &id)
+	return id, err
+}
+
 // SaveIdentityWith is SaveIdentity with another change in the same transaction.
 func (f *Folder) SaveIdentityWith(ctx context.Context, id Identity, change func(domain.Tx) error) error {
 	return f.DB.Update(ctx, func(tx domain.Tx) error {

@@ -58,9 +58,10 @@ type Deps struct {
 	AnswerRelayedCall func(context.Context, domain.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
 	ServerPlan        func() health.ServerPlan                                           // when this server is planned to be off
 	Majority          func() health.MajorityNotice
-	CannotStore       func() bool // the disk is full or hangs
-	OnLedgerFailure   func(error) // the replicated log stopped for good
-	StopNode          func(error) // the node cannot go on
+	CannotStore       func() bool                // the disk is full or hangs
+	MayRejoin         func(context.Context) bool // after a recovery; nothing suggests that the folder is an old copy
+	OnLedgerFailure   func(error)                // the replicated log stopped for good
+	StopNode          func(error)                // the node cannot go on
 }
 
 // ErrAgain asks whoever runs the node to close it and open it again.

@@ -181,7 +181,9 @@ const lessonLimit = 1
 // Fetch answers a higher limit with evidence, of as many signed events as the limit is higher. Release 1.0 ignores the
 // limit. A machine that was replaced gets only the changes of members, because it may be in other hands.
 func (s ledgerService) Fetch(_ context.Context, caller rpc.Caller, from uint64, limit int) ([][]byte, error) {
-	if limit > lessonLimit && caller.MayAct {
+	// A member that a recovery has left out needs the events too, to see that a rejoin loses none of its own.
+	maySeeEvents := caller.MayAct || s.log.AwaitsReturn(ledger.NodeID(caller.Member))
+	if limit > lessonLimit && maySeeEvents {
 		b, err := s.log.Evidence(from, limit-lessonLimit)
 		return [][]byte{b}, toPeer(err)
 	}

@@ -69,7 +69,7 @@ func affected(h ledger.Handoff) Affected {
 }
 
 // Recover begins a new group of voters with the stopped node in cfg.Dir alone, once k officers have signed its motion.
-// Every other node, also one that was only cut off, returns as a new incarnation: see Rejoin. Without signatures it only
+// Every other node, also one that was only cut off, returns as a new incarnation, mostly by itself. Without signatures it only
 // asks the other members whether they are there, describes the recovery and changes nothing. The error is Conflict if
 // the federation needs no recovery, or not at this node, and Forbidden if too few officers signed.
 func Recover(ctx context.Context, cfg datadir.Config, signatures []membership.Signature) (Recovery, error) {

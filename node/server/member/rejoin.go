@@ -89,11 +89,7 @@ func Rejoin(ctx context.Context, cfg datadir.Config, invitation string) (SetupRe
 // RejoinUnattended is Rejoin for a node that nobody has told to. It never takes the place of another
 // machine, because a damaged disk is a common reason why the balai was restored elsewhere.
 // Such a node turns read-only.
-func RejoinUnattended(ctx context.Context, cfg datadir.Config) (SetupResult, error) {
-	return datadir.Use(cfg, func(f *datadir.Folder) (SetupResult, error) { return rejoinUnattended(ctx, f) })
-}
-
-func rejoinUnattended(ctx context.Context, f *datadir.Folder) (SetupResult, error) {
+func RejoinUnattended(ctx context.Context, f *datadir.Folder) (SetupResult, error) {
 	if f.ID.Renew && len(f.ID.Succeeds) == 0 { // an operator's restore or rejoin is still under way
 		return rejoin(ctx, f, "", nil)
 	}
@@ -106,10 +102,11 @@ func rejoin(ctx context.Context, f *datadir.Folder, invitation string, succeeds 
 		return SetupResult{}, err
 	}
 	known := knownPeers(f.Config.Dir)
+	isOrdered := succeeds == nil // only a person gives up a history
 	switch {
-	case r.Superseded:
+	case r.Superseded && isOrdered:
 		err = keepLostEvents(ctx, f, r.Base-min(r.Base, doubtfulEvents))
-	case r.Diverged && succeeds == nil: // only a person gives up a history
+	case r.Diverged && isOrdered:
 		err = keepLostEvents(ctx, f, r.Event-min(r.Event, divergedEvents))
 	default:
 		err = recordHistory(ctx, f)

@@ -185,6 +185,7 @@ func (rt *FederationRuntime) runningLedgerConfig() replication.Config {
 	conf.Resumed = rt.resumed
 	conf.Copied = rt.resumed && rt.folder.IsNewCopy()
 	conf.Fatal = rt.deps.OnLedgerFailure
+	conf.MayRejoin = rt.deps.MayRejoin
 	conf.Log = rt.log
 
 	// The ledger's entries carry a time, so Raft compares this node's clock with those of the other voters.

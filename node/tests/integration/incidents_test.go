@@ -378,6 +378,9 @@ var regrouped = []incident{
 		name: "the federation was recovered without this node", told: []string{"ledger.superseded"}, hides: []string{"ledger.halted"},
 		happens: func(s *scene) {
 			s.at = s.Of("MGL")
+			s.Of("SRK").Stop()
+			s.at.Must("admin", http.MethodPost, "/invitations", map[string]string{"code": "LATER"}, nil)
+			s.at.WaitLevel() // it has an event that the survivor lacks, so it waits for its admin
 			for _, b := range s.Balai {
 				b.Stop()
 			}

@@ -165,10 +165,7 @@ func testACarriedSurvivorRecoversTheFederation(t *testing.T) {
 	mgl.Stop()
 	mgl.Recover()
 	mgl.Start()
-	c.WaitFor("BTR to hear of it", func() bool { return btr.Checkup().Has("ledger.superseded") })
-	btr.Stop()
-	btr.Rejoin()
-	btr.Start()
+	btr.WaitReopened()
 	btr.WaitLevel()
 	handOver(btr, mgl, btr.Open("Paimin", nil).ID)
 }

@@ -9,7 +9,6 @@ import (
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
-	"serasi/replication"
 	"serasi/testdata/long"
 )
 
@@ -94,16 +93,7 @@ func testTheOnlyReachableBalaiWasTheOnlyVoter(t *testing.T) {
 	c.Kill("SRK")
 
 	recoverAsAdvised(t, mgl, "SRK")
-	rejoin := func() {
-		c.WaitFor("GWA to hear of the recovery", func() bool {
-			_, superseded, _ := replication.Superseded(gwa.Dir)
-			return superseded
-		})
-		gwa.Stop()
-		gwa.Rejoin()
-		gwa.Start()
-	}
-	if _, err := srk.ComeBack(nodetest.Comeback{Key: key, Inviter: mgl, Kept: kept, Meanwhile: rejoin}); err != nil {
+	if _, err := srk.ComeBack(nodetest.Comeback{Key: key, Inviter: mgl, Kept: kept, Meanwhile: gwa.WaitReopened}); err != nil {
 		t.Fatal(err)
 	}
 	srk.Start()

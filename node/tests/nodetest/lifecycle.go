@@ -166,8 +166,7 @@ func (b *Balai) Rejoin() {
 // RejoinUnattended does what serasi run does when the node ends with ErrRejoin.
 func (b *Balai) RejoinUnattended() {
 	b.c.T.Helper()
-	_, err := member.RejoinUnattended(b.c.T.Context(), b.config)
-	b.require("rejoin", err)
+	b.require("rejoin", server.Rejoin(b.c.T.Context(), b.config))
 	b.isReverted = false
 }
 

@@ -128,3 +128,22 @@ func (f *Fetch) linkPieces(dir string) (*shelf, error) {
 	}
 	return own, own.rewriteLinks(records)
 }
+
+// ContinueChain lets the instance that a rejoin has just stored in f go on with the chain of f.ID, so that the backup peers
+// need no new full copy. It is only for a store that nothing suggests was reverted or damaged. If a crash comes
+// before it, the node sends a full copy, as after any other rejoin.
+func ContinueChain(ctx context.Context, f *datadir.Folder) error {
+	next, err := f.StoredIdentity()
+	if err != nil {
+		return err
+	}
+	var c chain
+	if err := f.Setting(chainRow, &c); err != nil {
+		return err
+	}
+	if c.Raft != f.ID.Raft.String() {
+		return nil
+	}
+	c.Raft = next.Raft.String()
+	return f.SaveSetting(ctx, chainRow, c)
+}

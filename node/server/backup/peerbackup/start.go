@@ -76,3 +76,18 @@ func (s *Service) laneForOneCall(peer domain.BalaiCode) *lane {
 	isFormer := !slices.Contains(s.settings().InForce, peer)
 	return &lane{service: s, peer: peer, laneState: laneState{former: isFormer}}
 }
+
+// AskWhetherBehind is IsBehind after each backup peer has had a chance to show its copy.
+func (s *Service) AskWhetherBehind(ctx context.Context) bool {
+	if s.IsBehind() {
+		return true
+	}
+	ctx, cancel := context.WithTimeout(ctx, startWait)
+	defer cancel()
+	var all sync.WaitGroup
+	for _, peer := range s.knownPeers() {
+		all.Go(func() { _, _, _, _ = s.laneForOneCall(peer).askHolding(ctx) }) // a peer may be among the lost servers
+	}
+	all.Wait()
+	return s.IsBehind()
+}

@@ -35,9 +35,9 @@ func (a Commands) RecoverCommand() *cobra.Command {
 		Short: a.T("Mayoritas server inti hilang: mulai lagi dari server ini, dengan k admin pusat", "Restart the federation from this node after most voters are lost (federation officers decide)"),
 		Long: a.T(
 			"Hentikan dulu server ini. Jalankan dengan --dry-run di setiap server yang selamat: yang TERM lalu ENTRI-nya tertinggi yang dipulihkan.\n"+
-				"Server lain, juga yang ternyata hanya terputus, kembali sebagai generasi baru dengan: serasi restore",
+				"Server lain bergabung ulang sendiri. Yang punya peristiwa lain, atau masih memakai 1.1, menunggu: serasi restore",
 			"Stop this node first. Run it with --dry-run on every survivor: the one with the highest TERM, then ENTRY, is the one to recover.\n"+
-				"All other nodes, also those that were only cut off, return as new instances by: serasi restore"),
+				"The other nodes rejoin by themselves. One that has other events, or still runs 1.1, waits for: serasi restore"),
 		RunE: func(cmd *cobra.Command, answers []string) error {
 			if cmd.Flags().Changed("overrule") {
 				return a.overrule(cmd, in.overrule, answers)
@@ -133,8 +133,9 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if _, err := member.Recover(cmd.Context(), cfg, signatures); err != nil {
 		return err
 	}
-	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah server ini berjalan: serasi restore di setiap server lain.",
-		"Recovered. Once this node runs: serasi restore at every other one.")))
+	a.Tell("%s", a.Paint(terminal.Green, a.T(
+		"Pulih. Sesudah server ini berjalan, server lain bergabung ulang sendiri. Bila belum dalam sepuluh menit: serasi restore di sana.",
+		"Recovered. Once this node runs, the others rejoin by themselves. If one has not after ten minutes: serasi restore there.")))
 	a.SuggestNext("run")
 	return nil
 }
@@ -210,7 +211,8 @@ func (a Commands) showRecovery(p member.Recovery) error {
 			format.Either(m.Answers, format.Number(m.Event), ""), m.Address,
 		})
 	}
-	if err := a.Table(a.Columns("BALAI|PERAN|HUBUNGAN|PERISTIWA|ALAMAT", "BALAI|PART|LINK|EVENT|ADDRESS"), rows); err != nil {
+	columns := a.Columns("BALAI|PERAN|HUBUNGAN|PERISTIWA|ALAMAT", "BALAI|PART|LINK|EVENT|ADDRESS")
+	if err := a.Table(columns, rows); err != nil {
 		return err
 	}
 	if silent {

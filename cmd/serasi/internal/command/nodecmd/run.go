@@ -128,7 +128,7 @@ func (r *runner) run(ctx context.Context, cfg datadir.Config) error {
 		case errors.Is(err, server.ErrRejoin):
 			r.Tell("%s", r.T("Server bergabung ulang ke catatan antarbalai; sebabnya di log.", "The node rejoins the ledger; its log says why."))
 			r.log.Warn("the node rejoins the ledger", "why", err)
-			if _, err := member.RejoinUnattended(ctx, cfg); err != nil {
+			if err := server.Rejoin(ctx, cfg); err != nil {
 				return err
 			}
 		default:
