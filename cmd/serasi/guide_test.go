@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/pflag"
 
 	"serasi/cmd/serasi/internal/cli/exit"
@@ -176,4 +177,18 @@ func compareCommands(t *testing.T, pair [2]string) int {
 		}
 	}
 	return len(both[0])
+}
+
+// copyGuideScript is guidescript FILE: it writes the script that founds a federation, which both languages must have alike.
+func copyGuideScript(ts *testscript.TestScript, _ bool, args []string) {
+	var scripts []string
+	for _, page := range []string{"scripts.md", "scripts.id.md"} {
+		text, err := os.ReadFile("../../deploy/guide/reference/" + page)
+		ts.Check(err)
+		scripts = append(scripts, regexp.MustCompile("(?s)#!/bin/sh\n[^`]*").FindString(string(text)))
+	}
+	if scripts[0] == "" || scripts[0] != scripts[1] {
+		ts.Fatalf("the pages have no script, or different ones: %q", scripts)
+	}
+	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(scripts[0]), 0o600))
 }

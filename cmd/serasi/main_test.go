@@ -109,7 +109,8 @@ func TestScripts(t *testing.T) {
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exitsWith, "until": until, "value": value, "ports": ports, "spoil": spoil, "admit": admit,
 			"approve": approve, "review": passReview, "before": before, "onetime": onetime, "traffic": keepTraffic, "disk": disk,
-			"dist": makeDist, "released": buildRelease, "long": markScript(long.Test), "proofonly": markScript(long.ProofOnly),
+			"guidescript": copyGuideScript,
+			"dist":        makeDist, "released": buildRelease, "long": markScript(long.Test), "proofonly": markScript(long.ProofOnly),
 		},
 		Condition: func(name string) (bool, error) {
 			proof := wait.Proof()

@@ -14,7 +14,7 @@ import (
 	"serasi/node/server/httpserver"
 )
 
-// auth adapts the accounts to REST. It adds the status token, calls that carry a
+// auth adapts the accounts to REST. It adds the data folder's tokens, calls that carry a
 // password instead of a token, and the addresses of links.
 type auth struct {
 	*access.Accounts
@@ -27,6 +27,9 @@ type auth struct {
 func (a auth) Authenticate(ctx context.Context, bearer string) (domain.Actor, error) {
 	if a.folder.IsToken(bearer) {
 		return domain.Actor{Via: domain.ViaFolder}, nil
+	}
+	if a.folder.IsMachineToken(bearer) {
+		return access.Root(), nil
 	}
 	return a.Accounts.Authenticate(ctx, bearer)
 }

@@ -267,7 +267,7 @@ func (n *Node) prepareReopening(ctx context.Context) {
 // If Run was called, it must have returned.
 func (n *Node) Close() error {
 	defer n.tracer.Close()
-	err := errors.Join(n.folder.RemoveToken(), n.staffPort.Close(), n.publicPort.Close(), n.member.Close())
+	err := errors.Join(n.folder.RemoveTokens(), n.staffPort.Close(), n.publicPort.Close(), n.member.Close())
 	return errors.Join(err, n.folder.Close())
 }
 

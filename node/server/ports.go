@@ -53,7 +53,7 @@ func (n *Node) joinFederation() error {
 // openHTTPPorts puts REST and the pages on the staff's port, and the public pages and the partners' APIs on the
 // public port. People can connect from now on, and Run answers them.
 func (n *Node) openHTTPPorts() error {
-	n.folder.WriteToken()
+	n.folder.WriteTokens()
 	n.serveFolders()
 	rest, err := n.newStaffAPI()
 	if err != nil {

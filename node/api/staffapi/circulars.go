@@ -15,7 +15,7 @@ func CircularCalls(circulars *circular.Service) Calls {
 		r.get("/circulars/{circular}/withdrawal", "proposeCircularWithdrawal", domain.ManageNode).does(
 			"What officers sign to withdraw a published circular; hand each signature in with signCircular",
 			passID(circulars.ProposeWithdrawal))
-		r.post("/circulars/signatures", "signCircular", domain.ManageNode).does(
+		r.post("/circulars/signatures", "signCircular", domain.ManageNode, forRoot).does(
 			"Hand in an officer's signature on a circular; it goes to all members", passBody(circulars.Sign))
 	}
 }

@@ -26,14 +26,15 @@ func (a directoryCalls) directoryRoutes() {
 	profileETag := etag(func(p directory.Profile) uint64 { return p.Version })
 	r.get("/directory", "directory", access.ReadDirectory).does("All balai, with what they say of themselves; places are as of placesAt",
 		withParams(a.listBalai))
-	r.get("/directory/own", "ownProfile", domain.ReadStatus, profileETag).does("What this balai says of itself", passActor(dir.Profile))
+	r.get("/directory/own", "ownProfile", domain.ReadStatus, forRoot, profileETag).does("What this balai says of itself",
+		passActor(dir.Profile))
 	r.get("/vacancies", "getVacancies", domain.Find).does("Free beds here, without those that are promised", passActor(dir.Vacancies))
-	r.put("/directory/own", "setOwnProfile", domain.SetUp, ifMatch, profileETag).does(
+	r.put("/directory/own", "setOwnProfile", domain.SetUp, forRoot, ifMatch, profileETag).does(
 		"Say it anew; the others hear of it by themselves",
 		withBody(func(c call, b directory.Profile) (directory.Profile, error) {
 			return dir.SetProfile(c, c.by, c.version, b)
 		}))
-	r.put("/directory/own/identity", "identifyBalai", domain.SetUp).does(
+	r.put("/directory/own/identity", "identifyBalai", domain.SetUp, forRoot).does(
 		"Say which of the ministry's units this balai is, or give a new name; the rest of the profile stays",
 		withBody(func(c call, b directory.BalaiIdentity) (directory.Profile, error) { return dir.Identify(c, c.by, b) }))
 	r.get("/cases/{id}/advice", "advice", domain.PrepareOffer).does(

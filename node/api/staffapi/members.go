@@ -24,12 +24,12 @@ func (a memberCalls) memberRoutes() {
 	r, members, own := a.chapter("members"), a.members, a.own
 	r.get("/members", "listMembers", domain.ReadStatus, folderToken).does("The balai of the federation",
 		noInput(func(c call) ([]membership.Member, error) { return members.Members(c, c.by) }))
-	r.post("/invitations", "invite", domain.ManageNode, created, shownOnce).does(
+	r.post("/invitations", "invite", domain.ManageNode, forRoot, created, shownOnce).does(
 		"Let one balai ask to join; the text is shown once",
 		withBody(func(c call, b inviteInBody) (membership.Invitation, error) {
 			return members.Invite(c, c.by, domain.BalaiCode(b.Code), b.Hours)
 		}))
-	r.delete("/invitations/{code}", "withdrawInvitations", domain.ManageNode).does(
+	r.delete("/invitations/{code}", "withdrawInvitations", domain.ManageNode, forRoot).does(
 		"Make this node refuse the unused invitations that it has made for a balai",
 		noInput(func(c call) (noContent, error) { return done(members.WithdrawInvitations(c, c.by, c.code())) }))
 	r.get("/members/{code}/motion", "motion", domain.ManageNode).does(
@@ -51,15 +51,15 @@ func (a memberCalls) memberRoutes() {
 			f.Officers, f.Voters, f.Open = orEmpty(f.Officers), orEmpty(f.Voters), orEmpty(f.Open)
 			return f, err
 		}))
-	r.post("/federation/officer-names", "nameOfficers", domain.ManageNode).does(
+	r.post("/federation/officer-names", "nameOfficers", domain.ManageNode, forRoot).does(
 		"Hand in names that officers' keys have signed; they go to all members",
 		withBody(func(c call, b nameOfficersInBody) (noContent, error) {
 			return done(members.NameOfficers(c, c.by, b.Names))
 		}))
-	r.post("/motions", "prepareMotion", domain.ManageNode, or(domain.LeaveGroup)).does(
+	r.post("/motions", "prepareMotion", domain.ManageNode, forRoot, or(domain.LeaveGroup)).does(
 		"What an officer signs to decide any matter, and what would follow from it; nothing is kept",
 		withBody(func(c call, b membership.Matter) (membership.Motion, error) { return members.Motion(c, c.by, b) }))
-	r.post("/motions/signatures", "signMotion", domain.ManageNode, or(domain.LeaveGroup), accepted).does(
+	r.post("/motions/signatures", "signMotion", domain.ManageNode, forRoot, or(domain.LeaveGroup), accepted).does(
 		"Hand in one officer's signature on any matter",
 		withBody(func(c call, b signMotionInBody) (membership.Decision, error) {
 			return members.Sign(c, c.by, b.Matter, b.Signature)
@@ -91,7 +91,7 @@ func (a memberCalls) memberRoutes() {
 		}))
 
 	r = a.chapter("ledger")
-	r.get("/ledger/events", "ledgerEvents", domain.ReadStatus, header("Link", nextEventsLink)).does(
+	r.get("/ledger/events", "ledgerEvents", domain.ReadStatus, forRoot, header("Link", nextEventsLink)).does(
 		"The history all balai share, oldest first: ids, balai and digests",
 		withParams(func(c call, q eventsQuery) (events, error) {
 			list, err := a.ledger.Events(c, c.by, q.From, q.Limit)
@@ -106,7 +106,7 @@ func (a memberCalls) memberRoutes() {
 		withBody(func(c call, b confirmTimeInBody) (membership.LedgerTime, error) {
 			return own.ConfirmTime(c, c.by, b.Now)
 		}))
-	r.get("/ledger/head", "ledgerHead", domain.ReadStatus).does("How far this node has followed the ledger",
+	r.get("/ledger/head", "ledgerHead", domain.ReadStatus, forRoot).does("How far this node has followed the ledger",
 		noInput(func(c call) (membership.Head, error) { return a.ledger.Head(c, c.by) }))
 }
 

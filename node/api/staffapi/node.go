@@ -64,7 +64,7 @@ func (a *API) nodeRoutes() {
 		}))
 	r.get("/node/footprint", "footprint", domain.ManageNode).does("What the node used since it started: processor, disk, lines",
 		passActor(node.Footprint))
-	r.get("/node/backups", "backups", domain.ManageNode).does("The backups the node keeps, and when one was last made and tested",
+	r.get("/node/backups", "backups", domain.ManageNode, forRoot).does("The backups the node keeps, and when one was last made and tested",
 		passActor(node.Backups))
 	r.put("/node/backups/key", "setBackupKey", domain.ManageNode).does(
 		"Set the recovery key, which starts backups and backup peers. Once there is a kepala balai: with step-up and a second person",
@@ -72,7 +72,7 @@ func (a *API) nodeRoutes() {
 			waits, err := node.SetBackupKey(c, c.by, b.Recipient)
 			return backupKeyResult{waits}, err
 		}))
-	r.post("/node/backups", "backUp", domain.ManageNode, created).does(
+	r.post("/node/backups", "backUp", domain.ManageNode, forRoot, created).does(
 		"Make one more backup in the folder of the node; a copy elsewhere is still needed",
 		noInput(func(c call) (health.Backups, error) {
 			if err := node.BackUp(c, c.by); err != nil {

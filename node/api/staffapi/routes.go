@@ -41,7 +41,7 @@ type route struct {
 	early        func(c call, ofUseCase any) any // the result, or nil if it is not known yet; nil: that of the use case
 	form         *huma.Schema                    // of a multipart body, which the handler reads itself
 
-	public, readOnly, folderToken, shownOnce, streams, ifMatch bool // see the options of the same names
+	public, readOnly, folderToken, forRoot, shownOnce, streams, ifMatch bool // see the options of the same names
 }
 
 func (r route) pattern() string { return r.method + " " + r.path }
@@ -65,6 +65,7 @@ func accepted(r *route)    { r.status = http.StatusAccepted }
 func public(r *route)      { r.public = true }      // needs no token
 func readOnly(r *route)    { r.readOnly = true }    // changes nothing, although it is a POST
 func folderToken(r *route) { r.folderToken = true } // the token in the data folder will do; never for personal data
+func forRoot(r *route)     { r.forRoot = true }     // the machine token in the data folder will do; never for cases or accounts
 func shownOnce(r *route)   { r.shownOnce = true }   // the answer is a secret, so no Idempotency-Key stores it
 func streams(r *route)     { r.streams = true }     // takes or sends large content, without a time limit
 func ifMatch(r *route)     { r.ifMatch = true }     // an edit: the caller must name the version they saw

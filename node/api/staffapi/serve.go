@@ -161,6 +161,10 @@ func (a *API) authenticate(r *http.Request, req *request) *Problem {
 	if by.Via == domain.ViaFolder && (!req.route.folderToken || req.route.writes()) {
 		return a.refuse(req, domain.Unknown.Because("the token in the data folder only tells how the node is; sign in for this"))
 	}
+	isOpenToRoot := req.route.forRoot || req.route.folderToken
+	if by.Via == access.ViaMachine && !isOpenToRoot {
+		return a.refuse(req, domain.Unknown.Because("root at the server may only set up and upgrade the node; sign in for this"))
+	}
 	if by.Via == access.ViaMetrics && r.URL.Path != metricsPath {
 		return a.refuse(req, domain.Forbidden.Because("this token can only read the metrics"))
 	}

@@ -23,7 +23,7 @@ func UptimeCalls(uptime Uptime) Calls {
 		r := a.chapter("node")
 		r.get("/node/plan", "getServerPlan", access.Watch, folderToken).does("The declared hours and maintenance of this server",
 			passActor(uptime.ServerPlan))
-		r.put("/node/plan/hours", "setServerHours", domain.ManageNode).does(
+		r.put("/node/plan/hours", "setServerHours", domain.ManageNode, forRoot).does(
 			"Declare the weekly hours of this server; {} means always on", passBody(uptime.SetServerHours))
 		r.put("/node/plan/maintenance", "setMaintenance", domain.ManageNode).does(
 			"Announce maintenance of at most 7 days; without from it begins now, and {} ends it", passBody(uptime.SetMaintenance))

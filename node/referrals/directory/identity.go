@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -72,6 +73,8 @@ func (p Profile) WithIdentity(id BalaiIdentity) (Profile, error) {
 		f.Addf("sentra", "is no number in the ministry's list")
 	case !p.hasName():
 		f.Addf("name", "choose a unit of the ministry, or type the full name of the balai")
+	case p.Region == "" && sentraLike(name).No != 0:
+		f.Addf("region", "is needed for a balai that is not in the ministry's list; did you mean %s?", sentraLike(name).Name)
 	case p.Region == "":
 		f.Addf("region", "is needed for a balai that is not in the ministry's list")
 	default:
@@ -81,6 +84,16 @@ func (p Profile) WithIdentity(id BalaiIdentity) (Profile, error) {
 		return p, domain.JoinFieldErrors(f...)
 	}
 	return p.withZone(id.Zone)
+}
+
+// sentraLike returns the only listed unit whose name contains this one, such as Prof. Dr. Soeharso for Soeharso.
+func sentraLike(name string) Sentra {
+	key := nameKey(name)
+	like := slices.DeleteFunc(slices.Clone(sentras()), func(s Sentra) bool { return !strings.Contains(nameKey(s.Name), key) })
+	if len(like) != 1 {
+		return Sentra{}
+	}
+	return like[0]
 }
 
 // Identify says which balai this is, and may be repeated to correct that. The rest of the profile stays.

@@ -2,13 +2,6 @@ package datadir
 
 import (
 	"context"
-	"crypto/rand"
-	"crypto/sha256"
-	"crypto/subtle"
-	"encoding/base64"
-	"errors"
-	"os"
-	"path/filepath"
 
 	"serasi/node/domain"
 	"serasi/node/platform/access"
@@ -47,41 +40,6 @@ func (f *Folder) Allow(ctx context.Context, by domain.Actor, act domain.Action) 
 		return nil // REST takes the status token only for calls that change nothing
 	}
 	return f.Guard().Authorize(ctx, by, act, "", nil)
-}
-
-// tokenFile holds the status token. Whoever may read the data folder may ask how the
-// node is, even before anybody has an account. The token is valid until the node
-// stops, and only for the questions about machine and federation that REST marks.
-const tokenFile = "status.token"
-
-// WriteToken writes a new status token. If that fails the node runs all the same,
-// and people sign in first.
-func (f *Folder) WriteToken() {
-	raw := make([]byte, 32)
-	_, _ = rand.Read(raw) // never fails
-	token := "srs_" + base64.RawURLEncoding.EncodeToString(raw)
-	if err := ReplaceFile(filepath.Join(f.Config.Dir, tokenFile), token+"\n"); err != nil {
-		f.Log.Warn("commands on this machine must sign in to hear how the node is", "err", err)
-		return
-	}
-	f.token = sha256.Sum256([]byte(token))
-}
-
-// RemoveToken removes the token of a node that stops.
-func (f *Folder) RemoveToken() error {
-	if f.token == ([sha256.Size]byte{}) {
-		return nil
-	}
-	if err := os.Remove(filepath.Join(f.Config.Dir, tokenFile)); !errors.Is(err, os.ErrNotExist) {
-		return err
-	}
-	return nil
-}
-
-// IsToken reports whether a bearer is the token in the data folder.
-func (f *Folder) IsToken(bearer string) bool {
-	got := sha256.Sum256([]byte(bearer))
-	return f.token != ([sha256.Size]byte{}) && subtle.ConstantTimeCompare(got[:], f.token[:]) == 1
 }
 
 // ReplaceFile writes a file that only its owner can read. No reader sees half of it.

@@ -7,7 +7,6 @@ package datadir
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -59,8 +58,8 @@ type Folder struct {
 	opened   atomic.Pointer[store.DB] // DB, for the store's own goroutines
 	disk     string                   // see DiskID
 
-	starts []time.Time       // of the node, this one included
-	token  [sha256.Size]byte // hash of the status token; zero without one
+	starts                    []time.Time // of the node, this one included
+	statusToken, machineToken tokenSum
 }
 
 // Create opens a folder that holds no node yet, or one whose creation was cut

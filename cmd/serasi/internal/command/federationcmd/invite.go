@@ -39,7 +39,7 @@ func (a Commands) InviteCommand() *cobra.Command {
 			if flags.withdraw && flags.wait {
 				return exit.Usagef("--withdraw", "%s", a.T("tidak dapat bersama --wait", "cannot be used with --wait"))
 			}
-			c, err := a.SignedInOrAsk(cmd.Context(), flags.login)
+			c, err := a.inviter(cmd.Context(), flags.login)
 			if err != nil {
 				return err
 			}
@@ -82,6 +82,14 @@ func (a Commands) InviteCommand() *cobra.Command {
 		"for scripts: do not invite a member again, or a balai that has asked to join"))
 	a.LoginFlags(cmd, &flags.login)
 	return cmd
+}
+
+// inviter asks nobody to sign in at the server itself.
+func (a Commands) inviter(ctx context.Context, login cli.Login) (*client.Client, error) {
+	if login.Name == "" && a.ActsAsRoot(ctx) {
+		return a.RootClient()
+	}
+	return a.SignedInOrAsk(ctx, login)
 }
 
 // needsNoInvitation needs --if-new, because inviting a member again is how it returns on a new server.

@@ -49,7 +49,8 @@ func (a Commands) officerSubmit() *cobra.Command {
 	s := submission{app: a}
 	short := a.T("Di server: serahkan jawaban admin pusat, atau berkas .pub dengan nama baru",
 		"At a server: hand in the federation officers' answers, or a .pub file with a new name")
-	cmd := a.SignedInCommand("submit FILE...", short, func(ctx context.Context, c *client.Client, paths []string) error {
+	cmd := &cobra.Command{Use: "submit FILE...", Short: short, Args: cobra.MinimumNArgs(1)}
+	cmd.RunE = a.AsUserOrRoot(func(ctx context.Context, c *client.Client, paths []string) error {
 		s.client = c
 		return s.submitFiles(ctx, paths)
 	})

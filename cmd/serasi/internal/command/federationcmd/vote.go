@@ -57,7 +57,7 @@ func (a Commands) decide(ctx context.Context, m client.Matter, v vote) error {
 	if v.officer != "" && v.signature != "" {
 		return exit.Usagef("--signature", "%s", a.T("tidak bersama --officer: satu tanda tangan sekali jalan", "not together with --officer: one signature at a time"))
 	}
-	c, err := a.UserClient()
+	c, err := a.UserOrRootClient(ctx)
 	if f := exit.AsUnreachable(err); f != nil && v.officer != "" {
 		f.Details = append(f.Details, a.T("Di laptop admin pusat: minta berkas --request dari sebuah balai, lalu serasi officer sign FILE",
 			"On an officer's laptop: get a --request file from a balai, then serasi officer sign FILE"))

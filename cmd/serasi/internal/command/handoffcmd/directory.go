@@ -152,7 +152,8 @@ func (a Commands) WarnOfZone(p client.Profile) {
 func (a Commands) directoryName() *cobra.Command {
 	var in client.BalaiIdentity
 	short := a.T("Sebutkan balai mana ini, atau beri nama baru", "Say which balai this is, or give it a new name")
-	cmd := a.SignedInCommand("name NAME", short, func(ctx context.Context, c *client.Client, args []string) error {
+	cmd := &cobra.Command{Use: "name NAME", Short: short, Args: cobra.ExactArgs(1)}
+	cmd.RunE = a.AsUserOrRoot(func(ctx context.Context, c *client.Client, args []string) error {
 		in.Name = args[0]
 		return a.showOwnProfile(c.IdentifyBalai(ctx, in))
 	})

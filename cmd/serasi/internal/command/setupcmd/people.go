@@ -24,7 +24,7 @@ const (
 	roleHead    = "kepala balai"
 )
 
-// ensureAdmin makes the first account, or signs the IT admin in.
+// ensureAdmin makes the first account, or signs the IT admin in. A script that names no account goes on as root.
 func (s *setup) ensureAdmin(ctx context.Context) error {
 	guest, err := s.GuestClient()
 	if err != nil {
@@ -40,7 +40,9 @@ func (s *setup) ensureAdmin(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.adminLink != nil {
+	needsAdmin := s.in.admin.Login != "" || s.in.head != "" || s.in.headName != "" || s.in.alertsTo != ""
+	s.asRoot = s.adminLink != nil || s.NoInput && !needsAdmin && s.ActsAsRoot(ctx)
+	if s.asRoot {
 		return nil
 	}
 	s.api, err = s.SignedInOrAsk(ctx, cli.Login{})
@@ -91,7 +93,7 @@ func (s *setup) makeAdmin(ctx context.Context, guest *client.Client, link client
 	if err != nil {
 		return err
 	}
-	if s.NoInput && account.Demands {
+	if s.NoInput && (account.Demands || s.in.admin.Login == "") {
 		s.adminLink = &link
 		return nil
 	}

@@ -48,12 +48,13 @@ type setupFlags struct {
 type setup struct {
 	Commands
 	in   setupFlags
-	api  *client.Client // signed in as the IT admin
+	api  *client.Client // signed in as the IT admin, or as root
 	node *localnode.Node
 
 	hasChanged  bool
+	asRoot      bool // a script runs without an account
 	todo        []task
-	adminLink   *client.AccountLink // set while the IT admin has yet to connect an authenticator app; api is nil then
+	adminLink   *client.AccountLink // set while the IT admin has yet to open it
 	unconfirmed string              // the public half of a recovery key that waits for the head
 
 	// The balai is chosen before the node is made, which takes its time zone from it.
@@ -68,9 +69,11 @@ func (a Commands) SetupCommand() *cobra.Command {
 		Short: a.T("Siapkan balai baru atau yang dipulihkan, langkah demi langkah", "Set up a new or a restored balai, step by step"),
 		Long: a.T(
 			"Membuat server, menulis setelannya, lalu mengerjakan daftar kesiapan. Boleh dihentikan dan diulang kapan saja.\n"+
-				"Opsi menjawab pertanyaannya untuk skrip.\n\nKode keluar: 0 semua siap, 3 masih ada yang belum.",
+				"Opsi menjawab pertanyaannya untuk skrip. Langkahnya juga ada sebagai perintah sendiri: init, join, first-admin.\n\n"+
+				"Kode keluar: 0 semua siap, 3 masih ada yang belum.",
 			"Makes the node, writes its settings, and works through the readiness list. You may interrupt and repeat it at any time.\n"+
-				"Flags answer its questions for scripts.\n\nExit codes: 0 all is ready, 3 something is still open."),
+				"Flags answer its questions for scripts. Its steps are also commands of their own: init, join, first-admin.\n\n"+
+				"Exit codes: 0 all is ready, 3 something is still open."),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			s.in.invited = cmp.Or(args...)
 			return s.run(cmd.Context())
@@ -155,8 +158,8 @@ func (s *setup) walk(ctx context.Context) error {
 	if err := s.ensureAdmin(ctx); err != nil {
 		return err
 	}
-	if s.adminLink != nil {
-		return s.walkWithoutAdmin(ctx)
+	if s.asRoot {
+		return s.walkAsRoot(ctx)
 	}
 	for _, step := range []func(context.Context) error{
 		s.ensureCertificate, s.awaitReview,
@@ -175,9 +178,31 @@ func (s *setup) walk(ctx context.Context) error {
 	return s.conclude(ctx)
 }
 
-// walkWithoutAdmin does what needs no account, so that backups do not wait for the IT admin's phone.
-func (s *setup) walkWithoutAdmin(ctx context.Context) error {
-	if err := s.setFirstKeyOffline(ctx); err != nil {
+// walkAsRoot does all that needs no account, so that neither backups nor other balai wait for the IT admin's phone.
+func (s *setup) walkAsRoot(ctx context.Context) (err error) {
+	if s.adminLink != nil {
+		if err := s.setFirstKeyOffline(ctx); err != nil {
+			return err
+		}
+	}
+	s.api, err = s.RootClient() // only now, because a restart changes the token
+	if err != nil {
+		return err
+	}
+	for _, step := range []func(context.Context) error{s.ensureName, s.whenOpen(health.ItemPhone, s.enterDuty), s.applyHoursFlag} {
+		if err := step(ctx); err != nil {
+			return err
+		}
+	}
+	if s.adminLink == nil {
+		return s.conclude(ctx)
+	}
+	return s.stopForAdmin(ctx)
+}
+
+// stopForAdmin ends the run with the link to the first account, and with all else that is open.
+func (s *setup) stopForAdmin(ctx context.Context) error {
+	if err := poll.Pause(ctx, checkupLife); err != nil {
 		return err
 	}
 	if err := accountcmd.New(s.App).ShowLink(*s.adminLink); err != nil {
@@ -244,6 +269,20 @@ func maySettle(checkup health.Checkup) bool {
 	})
 }
 
+// settledAt is when news from other balai can no longer be on its way. A run that has changed nothing at a node that has
+// long been running waits for none.
+func (s *setup) settledAt(ctx context.Context) time.Time {
+	fromNow := time.Now().Add(settleTime)
+	if s.hasChanged {
+		return fromNow
+	}
+	status, err := s.api.NodeStatus(ctx)
+	if err != nil { // the node opens again when it has been admitted
+		return fromNow
+	}
+	return time.Now().Add(min(settleTime, settleTime-time.Since(status.Started)))
+}
+
 // awaitsOfficers is the finding of a node that is not admitted yet.
 const awaitsOfficers = "node.waiting"
 
@@ -255,7 +294,13 @@ func (s *setup) conclude(ctx context.Context) error {
 	}
 	var checkup health.Checkup
 	told := map[string]bool{}
-	settled := time.Now().Add(settleTime)
+	tellOnce := func(awaited string) {
+		if !told[awaited] {
+			told[awaited] = true
+			s.Tell(s.T("Menunggu: %s", "Waiting: %s"), format.Plain(awaited))
+		}
+	}
+	settled := s.settledAt(ctx)
 	limit, isGiven := s.WaitLeft()
 	if !isGiven {
 		limit = s.in.wait
@@ -270,16 +315,16 @@ func (s *setup) conclude(ctx context.Context) error {
 			return true, err
 		}
 		done = !maySettle(checkup) || time.Now().After(settled)
+		if !done {
+			tellOnce(s.T("informasi dari balai lain, paling lama satu menit", "news from other balai, for up to a minute"))
+		}
 		for _, item := range checkup.Readiness {
 			if item.State != health.ItemWaiting {
 				continue
 			}
 			done = false
 			settled = time.Now().Add(settleTime)
-			if !told[item.Evidence] {
-				told[item.Evidence] = true
-				s.Tell(s.T("Menunggu: %s", "Waiting: %s"), format.Plain(item.Evidence))
-			}
+			tellOnce(item.Evidence)
 		}
 		return done, err
 	})
