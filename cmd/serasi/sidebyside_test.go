@@ -73,6 +73,7 @@ func exchangeEverything(t *testing.T, dir, one, other string) {
 			awaited[what+" from "+from.code] = done
 		}
 	}
+	awaited["a question to all balai"] = a.asksAll(b, officers)
 	for patience := wait.Patience(2 * time.Minute); len(awaited) > 0; {
 		if !patience.Rest(0, time.Second) {
 			t.Fatalf("these did not arrive: %q", slices.Sorted(maps.Keys(awaited)))
@@ -114,6 +115,30 @@ func (n neighbour) publishes(to neighbour, officers []officer.Key, year int) (do
 	return func() bool {
 		told, _ := to.head.ListNotices(n.t.Context())
 		return slices.ContainsFunc(told.Items, func(notice client.Notice) bool { return notice.About == text.ID() })
+	}
+}
+
+// asksAll needs today's program. An older one must pass the circular on, and must not count as an answer.
+func (n neighbour) asksAll(older neighbour, officers []officer.Key) (done func() bool) {
+	paper, err := n.head.ProposeQuestion(n.t.Context(), client.NewQuestion{Title: "PM menurut usia", Filter: "by=age-group", Repeat: "once"})
+	n.ok(paper, err)
+	text := multisig.Text{Federation: paper.Federation, Purpose: circular.Purpose, Body: paper.Text}
+	var signed client.Circular
+	for _, officer := range officers {
+		signature := client.CircularSignature{Text: paper.Text, Approval: client.OfficerApproval(officer.SignText(text)), File: paper.File}
+		signed, err = n.admin.SignCircular(n.t.Context(), signature)
+		n.ok(signed, err)
+	}
+	return func() bool {
+		known, _ := older.admin.ListCirculars(n.t.Context())
+		result, _ := n.head.GetQuestion(n.t.Context(), signed.ID)
+		isPassedOn := slices.ContainsFunc(known.Items, func(c client.Circular) bool { return c.ID == signed.ID })
+		for _, balai := range result.Balai {
+			if balai.Code == older.code {
+				return isPassedOn && balai.State == "upgrade"
+			}
+		}
+		return false
 	}
 }
 

@@ -4,10 +4,16 @@ import (
 	"fmt"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
+	"serasi/federation"
 	"serasi/node/client"
+	"serasi/node/cluster/broadcast"
+	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/staffing"
 	"serasi/node/office/answers"
 	"serasi/node/server/datadir"
@@ -69,6 +75,49 @@ func TestOnlyABalaiWithAnOlderReleaseMustUpgradeToAnswer(t *testing.T) {
 			return shown == "GWA upgrade, MGL undecided, SRK undecided, no sum"
 		})
 	})
+}
+
+// A node stores the other members' statements as they came over the wire, signatures included.
+func TestAnAnswerCarriesNoNameAndNoExactCount(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
+		srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
+		admitInJanuary(srk, 11)
+		admitInJanuary(mgl, 13)
+		for _, b := range []*nodetest.Balai{srk, mgl} {
+			b.Open("Penanda Zebrakuda", nil)
+		}
+		for _, id := range []string{gwa.Ask("Uji", "by=age-group&by=sex", "week"), answers.InCareID} {
+			srk.Agree(id)
+			mgl.Agree(id)
+		}
+		virtual.Sleep(2 * time.Minute)
+		gwa.Stop()
+		heard := storedAnswers(gwa)
+		if strings.Count(heard["SRK"]+heard["MGL"], `"at"`) != 4 {
+			t.Fatalf("GWA lacks answers: %v", heard)
+		}
+		if found := nodetest.Leaks([]byte(heard["SRK"]+heard["MGL"]), "Zebrakuda", "Lukman"); found != nil {
+			t.Errorf("the answers hold %v", found)
+		}
+		withoutTimes := func(text string) string { return regexp.MustCompile(`"at":"[^"]*"`).ReplaceAllString(text, "") }
+		if withoutTimes(heard["SRK"]) != withoutTimes(heard["MGL"]) || !strings.Contains(heard["SRK"], `"low":10,"high":14`) {
+			t.Errorf("the answers tell 12 people from 14:\n%s\n%s", heard["SRK"], heard["MGL"])
+		}
+	})
+}
+
+// storedAnswers returns what each member has stated about the open questions.
+func storedAnswers(b *nodetest.Balai) map[string]string {
+	bodies := map[string]string{}
+	b.Inside(func(tx domain.Tx) error {
+		all, err := stored.Setting[[]federation.Statement]{ID: "statements " + broadcast.Answers}.Value(tx)
+		for _, statement := range all {
+			bodies[statement.Owner] = string(statement.Body)
+		}
+		return err
+	})
+	return bodies
 }
 
 func answersAt(b *nodetest.Balai, login, id string) string {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"net/http"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -28,8 +30,14 @@ func testAThirdBalaiSeesAllHandoffsAndNoCase(t *testing.T) {
 	given(c, mgl, srk, moved)
 	c.Kill("SRK")
 	waiting := mgl.Offer(mgl.Open("Sukinah", nil).ID, "SRK", nil)
+	offered := time.Now()
 
 	var open client.Page[client.OpenFlow]
+	c.WaitFor("the monitor to see the offer", func() bool {
+		gwa.Must("pemantau", http.MethodGet, "/flows/open", nil, &open)
+		return len(open.Items) == 1
+	})
+	t.Logf("figure: a third balai lists the offer after %v, although a voter has just died", time.Since(offered))
 	c.WaitFor("the monitor to see the offer wait for a silent server", func() bool {
 		gwa.Must("pemantau", http.MethodGet, "/flows/open", nil, &open)
 		return len(open.Items) == 1 && open.Items[0].Silent
@@ -108,6 +116,50 @@ func testAProgramFollowsHandoffsThroughARestartButNotARestore(t *testing.T) {
 	if !client.IsStatus(err, http.StatusConflict) {
 		t.Errorf("a cursor from before the restore: %v", err)
 	}
+}
+
+// countingTransport counts the requests of one program.
+type countingTransport struct {
+	http.RoundTripper
+	requests atomic.Int64
+}
+
+func (c *countingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	c.requests.Add(1)
+	return c.RoundTripper.RoundTrip(r)
+}
+
+func TestAFollowingProgramAsksOnceForEachChangeOrWait(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		c := nodetest.StartWithSeats(t, 1, nil, "MGL", "SRK")
+		srk, mgl := c.Of("SRK"), c.Of("MGL")
+		program := srk.As("head")
+		counter := &countingTransport{RoundTripper: program.HTTP.Transport}
+		program.HTTP.Transport = counter
+		ctx, stop := context.WithCancel(t.Context())
+		var batches int64
+		var following sync.WaitGroup
+		following.Go(func() {
+			for _, err := range program.FollowHandoffs(ctx, "") {
+				if err == nil {
+					batches++
+				}
+			}
+		})
+		const pause, shortestWait = time.Minute, 20 * time.Second
+		began := time.Now()
+		for range 4 {
+			given(c, mgl, srk, mgl.Open("Paimin", nil).ID)
+			virtual.Sleep(pause)
+		}
+		stop()
+		following.Wait()
+		idleWaits := int64(time.Since(began)/shortestWait) + 1
+		t.Logf("figure: %d requests for %d batches of changes in %v", counter.requests.Load(), batches, time.Since(began))
+		if requests := counter.requests.Load(); batches < 4 || requests > 1+batches+idleWaits {
+			t.Errorf("%d requests for %d batches and at most %d idle waits", requests, batches, idleWaits)
+		}
+	})
 }
 
 // followUntil returns the cursor of the first batch that has a handoff in a stage.

@@ -144,3 +144,6 @@ func (c *Cluster) Lines(code string) (open int) {
 	}
 	return open
 }
+
+// BytesSent returns how many bytes all nodes have sent so far, with TLS and without TCP. It needs virtual time.
+func (c *Cluster) BytesSent() uint64 { return c.wiring.(inMemory).Written() }

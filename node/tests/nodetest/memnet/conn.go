@@ -110,6 +110,7 @@ func (c *conn) Write(b []byte) (int, error) {
 	if err := c.refusal("write", c.writeDeadline); err != nil || len(b) == 0 {
 		return 0, err
 	}
+	c.net.written += uint64(len(b))
 	switch {
 	case c.isReset():
 		return 0, opError("write", syscall.EPIPE)

@@ -32,6 +32,7 @@ type Network struct {
 	listeners map[netip.AddrPort]*listener
 	paths     map[[2]*Host]*path
 	lastPort  uint16
+	written   uint64 // bytes, on all connections
 }
 
 // New returns a network without hosts.
@@ -43,6 +44,13 @@ func New() *Network {
 type Host struct {
 	net *Network
 	ip  netip.Addr
+}
+
+// Written returns how many bytes all hosts have written so far.
+func (n *Network) Written() uint64 {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.written
 }
 
 // Host returns the machine with that name, and adds it if it is new.
