@@ -50,7 +50,7 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 		"id": {"case": "Penanganan kasus:", "run": "Menjalankan server:", "invite": "Federasi:", "restore": "Gangguan dan pemulihan:"},
 		"en": {"case": "Casework:", "run": "Running a node:", "invite": "The federation:", "restore": "Disasters and recovery:"},
 	} {
-		under := headingsOfVerbs(outputOf(t, "--lang", lang, "help"))
+		under := headingsOfVerbs(outputOf(t, "--lang", lang, "help", "all"))
 		for verb, want := range examples {
 			if under[verb] != want {
 				t.Errorf("%s: %s stands under %q, want %q", lang, verb, under[verb], want)
@@ -74,7 +74,7 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 func TestHelpOpensWithTheTransferAndTheOperatorsCommands(t *testing.T) {
 	want := []string{"handoff", "demo", "setup", "doctor", "watch", "backup", "restore", "invite", "upgrade"}
 	for lang, usage := range map[string]string{"id": "Pemakaian:", "en": "Usage:"} {
-		intro, rest, _ := strings.Cut(outputOf(t, "--lang", lang, "help"), usage)
+		intro, rest, _ := strings.Cut(outputOf(t, "--lang", lang, "help", "all"), usage)
 		var got []string
 		for _, match := range regexp.MustCompile(`(?m)^  serasi (\S+)`).FindAllStringSubmatch(intro, -1) {
 			got = append(got, match[1])
@@ -85,6 +85,35 @@ func TestHelpOpensWithTheTransferAndTheOperatorsCommands(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: the help opens with %v, want %v", lang, got, want)
 		}
+	}
+}
+
+func TestTheHelpIsForAdminsFirst(t *testing.T) {
+	const mostLines = 60
+	help := outputOf(t, "--lang", "en", "help")
+	if lines := strings.Count(help, "\n"); lines > mostLines || !strings.Contains(help, `"serasi help all"`) {
+		t.Errorf("the help has %d lines, or does not lead to the other commands:\n%s", lines, help)
+	}
+	listed := map[string]bool{}
+	for _, line := range regexp.MustCompile(`(?m)^  (?:also: +(.*)|(\S+) .*)$`).FindAllStringSubmatch(help, -1) {
+		for name := range strings.SplitSeq(line[1]+line[2], ", ") {
+			listed[name] = true
+		}
+	}
+	root := englishRoot()
+	root.InitDefaultCompletionCmd()
+	waysIn := helpOf(t, "--lang", "en", "setup") + helpOf(t, "--lang", "en", "restore")
+	for _, command := range root.Commands() {
+		name := command.Name()
+		isStep := regexp.MustCompile(`commands of their own: .*\b` + name + `[,.]`).MatchString(waysIn)
+		isForAdmins := command.GroupID != "casework" && name != "bench"
+		if isForAdmins && listed[name] == isStep {
+			t.Errorf("%s must be either in the help, or named by setup or restore", name)
+		}
+		delete(listed, name)
+	}
+	if len(listed) > 0 {
+		t.Errorf("the help lists commands that do not exist: %v", listed)
 	}
 }
 
@@ -102,14 +131,14 @@ func TestTheFirstHelpFitsOneScreen(t *testing.T) {
 
 // The translation replaces cobra's own words, so it would end in silence if cobra changed them.
 func TestHelpIsIndonesianThroughout(t *testing.T) {
-	id, en := outputOf(t, "--lang", "id", "help"), outputOf(t, "--lang", "en", "help")
+	id, en := outputOf(t, "--lang", "id", "help", "all"), outputOf(t, "--lang", "en", "help", "all")
 	for _, verb := range [][]string{nil, {"case"}, {"doctor"}} {
 		id += helpOf(t, append(verb, "--lang", "id")...)
 		en += helpOf(t, append(verb, "--lang", "en")...)
 	}
 	for _, words := range []string{
 		"Usage:", "Aliases:", "Available Commands:", "Global Flags:", "\nFlags:", "[command]", "[flags]", "more information",
-		"list all commands",
+		"list more commands",
 		"Help about", "autocompletion", "help for", "(default ",
 	} {
 		if strings.Contains(id, words) || !strings.Contains(en, words) {

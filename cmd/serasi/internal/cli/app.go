@@ -123,6 +123,7 @@ func (a *App) Root() *cobra.Command {
 	root.InitDefaultHelpFlag()        // before a verb is looked for: --help takes no value
 	root.SetFlagErrorFunc(a.explainFlagError)
 	a.explainArgErrors(root)
+	a.shortenHelp(root)
 	return root
 }
 

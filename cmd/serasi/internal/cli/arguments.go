@@ -33,6 +33,7 @@ func (a *App) CaseID(ctx context.Context, c *client.Client, ref string) (string,
 		}
 	}
 	similar := len(p.Items)
+	hasShut := slices.ContainsFunc(p.Items, func(card client.Card) bool { return card.Shut })
 	named := slices.DeleteFunc(p.Items, func(card client.Card) bool { return !strings.EqualFold(card.Name, ref) })
 	if len(named) == 1 {
 		return named[0].ID, nil
@@ -42,6 +43,9 @@ func (a *App) CaseID(ctx context.Context, c *client.Client, ref string) (string,
 	case len(named) > 1:
 		why = a.T("beberapa kasus di sini memakai nama itu; sebutkan nomor kasusnya",
 			"several cases here have that name; give the case number")
+	case hasShut: // its card shows no name that could be compared
+		why = a.T("kasus yang ditemukan mungkin tidak boleh Anda buka; minta akses kepada penanggung jawabnya, atau sebutkan nomor kasusnya",
+			"a search finds a case that you may not open; ask its lead for access, or give the number of the case that you mean")
 	case similar > 0: // a command that acts on a guess could transfer the wrong person
 		why = a.T("ada kasus yang mirip, tetapi sebutkan nama lengkapnya atau nomor kasusnya",
 			"a search finds similar cases, but this needs the whole name or the case number")

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// The help opens with the few commands that an operator needs. Only serasi help goes on with the full list.
+// The help opens with the few commands that an operator needs. Only serasi help all goes on with the full list.
 const (
 	introID = `SERASI menjalankan server sebuah balai dan semua alatnya.
 
@@ -43,7 +43,7 @@ const briefUsage = `Usage:
 Flags:
 {{.LocalFlags.FlagUsages | trimTrailingWhitespaces}}
 
-Use "serasi help" to list all commands.
+Use "serasi help" to list more commands.
 Use "serasi [command] --help" for more information about a command.
 `
 
@@ -71,7 +71,7 @@ var usageTemplates = sync.OnceValues(func() (id, en string) {
 		"Flags:", "Opsi:",
 		"[command]", "[perintah]",
 		`Use "`, `Ketik "`,
-		"to list all commands", "untuk melihat semua perintah",
+		"to list more commands", "untuk melihat perintah lain",
 		"for more information about a command", "untuk keterangan tentang sebuah perintah",
 		"{{.UseLine}}", "{{.UseLine | inIndonesian}}",
 		"{{.Short}}", "{{.Short | inIndonesian}}",

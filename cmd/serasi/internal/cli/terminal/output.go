@@ -24,6 +24,27 @@ func (t *Terminal) say(format string, args ...any) {
 // ForPeople reports whether a person reads the data. If not, its words must stay as scripts know them.
 func (t *Terminal) ForPeople() bool { return t.StdoutIsTerminal && !t.Plain && t.Output != "json" }
 
+// plainWords replace the project's own English terms for a person. Scripts keep getting the terms.
+var plainWords = map[string]string{
+	"STANDING": "MEMBERSHIP", "Standing": "Membership", "Part": "Role", "LINE": "CONNECTION", "LINK": "CONNECTION",
+	"PROVEN": "LAST CHECKED", "TICKS": "PROGRESS", "Packet": "Case file", "Authority ends": "CA expires",
+	"keeps us": "backup peer", "sealed": "encrypted", "not heard": "not reachable",
+}
+
+// Term returns the word for one of the project's terms that fits the reader. The heads of tables and the labels of facts
+// pass through it by themselves.
+func (t *Terminal) Term(term string) string {
+	if !t.ForPeople() {
+		return term
+	}
+	return cmp.Or(plainWords[term], term)
+}
+
+// RoleColumn is the head of a column that says what a balai does.
+func (t *Terminal) RoleColumn() string {
+	return t.T("PERAN", format.Either(t.ForPeople(), "ROLE", "PART"))
+}
+
 // Legend explains the data above it to a person.
 func (t *Terminal) Legend(lines ...string) {
 	if t.ForPeople() {
@@ -83,7 +104,13 @@ func (t *Terminal) TellNextPage(cursor string) {
 }
 
 // Columns returns the head of a table, from names that are separated by |.
-func (t *Terminal) Columns(id, en string) []string { return strings.Split(t.T(id, en), "|") }
+func (t *Terminal) Columns(id, en string) []string {
+	names := strings.Split(t.T(id, en), "|")
+	for i, name := range names {
+		names[i] = t.Term(name)
+	}
+	return names
+}
 
 // WriteJSON writes v as indented JSON.
 func WriteJSON(w io.Writer, v any) error {
@@ -128,7 +155,7 @@ func (t *Terminal) Facts(v any, pairs ...string) error {
 		if pairs[i+1] == "" {
 			continue
 		}
-		if _, err := fmt.Fprintf(w, "%s\t%s\n", pairs[i], format.Plain(pairs[i+1])); err != nil {
+		if _, err := fmt.Fprintf(w, "%s\t%s\n", t.Term(pairs[i]), format.Plain(pairs[i+1])); err != nil {
 			return err
 		}
 	}

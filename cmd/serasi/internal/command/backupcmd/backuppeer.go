@@ -83,12 +83,13 @@ func (a Commands) showBackupPeers(k client.Keepers, err error) error {
 				peer.Documents, ever(peer.DocumentsSince))
 			note = strings.TrimPrefix(note+"; "+lacking, "; ")
 		}
-		rows = append(rows, []string{peer.Balai, a.T("menyimpan cadangan kita", "keeps us"), ever(peer.Until), ever(peer.Proven), note})
+		rows = append(rows, []string{peer.Balai, a.Term(a.T("menyimpan cadangan kita", "keeps us")), ever(peer.Until), ever(peer.Proven), note})
 	}
 	for _, kept := range k.Kept {
 		rows = append(rows, []string{kept.Balai, a.T("disimpan di sini", "is kept here"), ever(kept.Until), "", fmt.Sprintf("%.1f MB", float64(kept.Bytes)/1e6)})
 	}
-	if err := a.Show(k, a.Columns("BALAI|PERAN|SAMPAI|TERBUKTI|CATATAN", "BALAI|PART|UNTIL|PROVEN|NOTE"), rows); err != nil {
+	columns := a.Columns("BALAI|PERAN|SAMPAI|TERBUKTI|CATATAN", "BALAI|"+a.RoleColumn()+"|UNTIL|PROVEN|NOTE")
+	if err := a.Show(k, columns, rows); err != nil {
 		return err
 	}
 	for _, h := range k.HandedOut {

@@ -186,7 +186,8 @@ func (a Commands) caseCustody() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.Facts(x, a.T("Penanggung jawab", "Responsible"), x.Owner, a.T("Epoch", "Epoch"), format.Number(x.Epoch),
+			epoch := format.Either(a.ForPeople(), "", format.Number(x.Epoch))
+			return a.Facts(x, a.T("Penanggung jawab", "Responsible"), x.Owner, "Epoch", epoch,
 				a.T("Serah terima terbuka", "Open handoff"), x.Open, a.T("Per peristiwa", "As of event"), format.Number(x.AsOf))
 		}),
 	}

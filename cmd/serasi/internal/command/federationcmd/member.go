@@ -43,7 +43,7 @@ func (a Commands) memberList() *cobra.Command {
 			for _, m := range l.Items {
 				rows = append(rows, []string{
 					m.Code, a.Translate(m.Standing), a.raftRole(m),
-					format.Either(m.Reachable, a.T("terhubung", "connected"), a.T("tidak terhubung", "not heard")),
+					format.Either(m.Reachable, a.T("terhubung", "connected"), a.Term(a.T("tidak terhubung", "not heard"))),
 					format.IfPositive(m.Applied), a.wayTo(m), format.Either(m.Needed > 0, fmt.Sprintf("%d/%d", m.Approvals, m.Needed), ""), m.Version,
 				})
 			}

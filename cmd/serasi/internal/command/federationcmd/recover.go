@@ -211,7 +211,7 @@ func (a Commands) showRecovery(p member.Recovery) error {
 			format.Either(m.Answers, format.Number(m.Event), ""), m.Address,
 		})
 	}
-	columns := a.Columns("BALAI|PERAN|HUBUNGAN|PERISTIWA|ALAMAT", "BALAI|PART|LINK|EVENT|ADDRESS")
+	columns := a.Columns("BALAI|PERAN|HUBUNGAN|PERISTIWA|ALAMAT", "BALAI|"+a.RoleColumn()+"|LINK|EVENT|ADDRESS")
 	if err := a.Table(columns, rows); err != nil {
 		return err
 	}

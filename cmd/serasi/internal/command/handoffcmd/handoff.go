@@ -167,7 +167,7 @@ func (a Commands) showHandoff(h client.Handoff, err error) error {
 		a.T("Kasus", "Case"), h.Case, a.T("Tenggat", "Deadline"), a.Time(h.Deadline), a.T("Perkiraan", "Expected"), a.Time(h.Expected),
 		a.T("Alasan", "Reason"), h.Reason, a.T("Dialihkan ke", "Redirected to"), h.Redirect, a.T("Berkas", "Packet"), a.packet(h),
 		a.T("Tertahan", "Held up"), a.holdUpWords(h),
-		"Epoch", format.IfPositive(h.Epoch),
+		"Epoch", format.Either(a.ForPeople(), "", format.IfPositive(h.Epoch)),
 	}
 	if s := h.Summary; s != nil {
 		who := slices.DeleteFunc([]string{s.Initials, s.Sex, s.AgeBand}, func(known string) bool { return known == "" })
@@ -209,7 +209,7 @@ func (a Commands) packet(h client.Handoff) string {
 	if h.Of > 0 && h.Got < h.Of {
 		return fmt.Sprintf("%s %d / %d", h.Packet, h.Got, h.Of)
 	}
-	return h.Packet
+	return a.Term(h.Packet)
 }
 
 func (a Commands) handoffRead() *cobra.Command {

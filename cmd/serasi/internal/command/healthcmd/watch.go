@@ -58,9 +58,6 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 	}
 	head := a.Columns("BALAI|NAMA|STATUS|SAMBUNGAN|CADANGAN|DISK|JAM|VERSI|TERLAMBAT|HARI",
 		"BALAI|NAME|CONDITION|LINE|BACKUP|DISK|CLOCK|VERSION|LATE|DAYS")
-	if i := slices.Index(head, "LINE"); i >= 0 && a.ForPeople() {
-		head[i] = "CONNECTION"
-	}
 	if err := a.Show(w, head, rows); err != nil {
 		return err
 	}

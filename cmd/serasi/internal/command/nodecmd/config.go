@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/server/settings"
@@ -21,6 +22,9 @@ func (a Commands) configCheck() *cobra.Command {
 		Short: a.T("Periksa setelan dan berkas yang disebutnya, tanpa menjalankan server",
 			"Check the settings and the files they name, without running the node"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := a.refuseOtherNode(cmd); err != nil {
+				return err
+			}
 			_, err := nodeconfig.Check(a.App, cmd)
 			if err == nil {
 				a.Tell("%s", a.T("Setelan baik.", "The settings are good."))
@@ -30,6 +34,19 @@ func (a Commands) configCheck() *cobra.Command {
 	}
 	nodeconfig.AddListedFlags(a.App, cmd.Flags())
 	return cmd
+}
+
+// refuseOtherNode keeps this machine's settings from passing for those of the node at --url.
+func (a Commands) refuseOtherNode(cmd *cobra.Command) error {
+	words := a.T("setelan hanya dibaca dari komputer ini; jalankan di server itu",
+		"settings are read only from this machine; run this on that server")
+	if cmd.Flags().Changed("url") {
+		return exit.Usagef("--url", "%s", words)
+	}
+	if a.URL != "" {
+		a.Tell("$SERASI_URL: %s", words)
+	}
+	return nil
 }
 
 // setting is one line of config show.
@@ -43,8 +60,12 @@ type setting struct {
 func (a Commands) configShow() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "show", Args: cobra.NoArgs,
-		Short: a.T("Tampilkan setelan yang berlaku dan asalnya", "Show the settings in force and where each comes from"),
+		Short: a.T("Tampilkan setelan untuk penyalaan berikutnya, dan asalnya",
+			"Show the settings for the next start, and where each comes from"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := a.refuseOtherNode(cmd); err != nil {
+				return err
+			}
 			c, err := nodeconfig.Load(a.App, cmd)
 			if err != nil {
 				return err

@@ -36,12 +36,14 @@ func (a Commands) RestoreCommand() *cobra.Command {
 		Short: a.T("Pulihkan balai ini, apa pun yang hilang atau rusak", "Bring this balai back, whatever is lost or damaged"),
 		Long: a.T(
 			"Memeriksa apa yang ada dan siapa yang menjawab, menyebutkan langkahnya dan apa yang hilang, lalu bertanya.\n"+
-				"Bila terputus, atau sesudah yang ditunggunya datang, ulangi perintahnya.\n\n"+
+				"Bila terputus, atau sesudah yang ditunggunya datang, ulangi perintahnya.\n"+
+				"Langkahnya juga ada sebagai perintah sendiri: recover, rejoin.\n\n"+
 				"Skrip menjawab dengan --answer, dan mengizinkan perubahan dengan --yes. Pada folder kosong atau rusak, ada satu\n"+
 				"langkah: memperbaiki basis data, atau mengisi folder dari FILE atau, dengan --invitation, dari server cadangan.\n\n"+
 				"Kode keluar: 0 petugas dapat bekerja atau langkah itu selesai, 3 masih menunggu sesuatu, 6 tanpa mayoritas.",
 			"It looks at what is there and who answers, says what it will do and what would be lost, and asks.\n"+
-				"If it is cut short, or once what it waits for has come, repeat it.\n\n"+
+				"If it is cut short, or once what it waits for has come, repeat it.\n"+
+				"Its steps are also commands of their own: recover, rejoin.\n\n"+
 				"A script answers with --answer, and allows changes with --yes. On an empty or damaged folder it gets one step:\n"+
 				"repairing the database, or filling the folder from FILE or, with --invitation, from the backup peers.\n\n"+
 				"Exit codes: 0 staff can work or that step is done, 3 it waits for something, 6 no majority."),

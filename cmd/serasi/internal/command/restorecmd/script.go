@@ -9,7 +9,9 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
+	"serasi/node/cluster/officer"
 	"serasi/node/server/restore/restoreplan"
 )
 
@@ -115,4 +117,18 @@ func (g *guide) reportPlan() {
 	}
 	g.AddToJSON("plan", plan)
 	g.AddToJSON("changed", g.hasChanged)
+	if g.plan.Awaits == restoreplan.Answers {
+		g.reportFingerprint()
+	}
+}
+
+// reportFingerprint reads the request again, because the step that wrote it may have been another process, or an earlier run.
+func (g *guide) reportFingerprint() {
+	file, err := files.ReadAtMost(g.requestStem()+officer.RequestSuffix, officer.MaxFile)
+	if err != nil {
+		return
+	}
+	if request, _, err := officer.ParseRequest(file); err == nil {
+		g.AddToJSON("fingerprint", request.Fingerprint())
+	}
 }
