@@ -31,6 +31,10 @@ for arch in $arches; do
     echo build "linux/$arch" $(wc -c <"$package") $(sha256sum "$package" "$program" | cut -c-64) >>bin/dist/RELEASE
 done
 
+# A node installs a release unattended only if it is of the node's own series.
+series=$(sed -n 's/^const Series = //p' node/cluster/upgrade/night.go)
+echo "also series ${series:?}" >>bin/dist/RELEASE
+
 for laptop in $laptops; do
     system=${laptop%-*}
     program=bin/dist/serasi-officer-$laptop$(GOOS=$system "$GO" env GOEXE)

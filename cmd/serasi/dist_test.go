@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"serasi/cmd/serasi/internal/host/installer"
+	"serasi/node/cluster/upgrade"
 	"serasi/node/cluster/upgrade/upgradetest"
 	"serasi/node/platform/store"
 	"serasi/replication/ledger"
@@ -28,6 +29,7 @@ func makeDist(ts *testscript.TestScript, _ bool, args []string) {
 	program := fmt.Sprintf("#!/bin/sh\nexport TEST_SCRIPT=$0 TEST_VERSION=%s TEST_MADE=%s\n%s\nexec serasi \"$@\"\n%s\n",
 		name, made.Format(time.RFC3339), strings.Join(args[2:], " "), strings.Repeat("# it travels in several pieces\n", 20_000))
 	text, deb := upgradetest.Release(ts.Value(testKey{}).(testing.TB), name, made, []byte(program))
+	text += fmt.Sprintf("also series %d\n", upgrade.Series)
 	ts.Check(os.MkdirAll(dir, 0o755))
 	for file, content := range map[string]string{"serasi": program, "serasi.deb": string(deb), "RELEASE": text} {
 		ts.Check(os.WriteFile(filepath.Join(dir, file), []byte(content), 0o755))

@@ -38,6 +38,12 @@ contents:
   - src: ./deploy/systemd/serasi-chip@.service
     dst: /usr/lib/systemd/system/serasi-chip@.service
     file_info: {mode: 0644}
+  - src: ./deploy/systemd/serasi-upgrade.service
+    dst: /usr/lib/systemd/system/serasi-upgrade.service
+    file_info: {mode: 0644}
+  - src: ./deploy/systemd/serasi-upgrade.timer
+    dst: /usr/lib/systemd/system/serasi-upgrade.timer
+    file_info: {mode: 0644}
   - src: ./deploy/systemd/chip.conf
     dst: /usr/lib/systemd/system/serasi.service.d/chip.conf
     file_info: {mode: 0644}

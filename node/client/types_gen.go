@@ -5631,6 +5631,14 @@ type NextVoter struct {
 	At    time.Time `json:"at"`
 }
 
+// NightPlan is the schema NightPlan of the OpenAPI document.
+type NightPlan struct {
+	Hour      int       `json:"hour"` // From this hour of the balai's time, for three hours
+	State     string    `json:"state"`
+	Version   string    `json:"version,omitempty"`  // Of the release that waits
+	NotBefore time.Time `json:"notBefore,omitzero"` // When the two days of notice end
+}
+
 // Nominee is the schema Nominee of the OpenAPI document.
 type Nominee struct {
 	Case     string `json:"case"`
@@ -6480,6 +6488,8 @@ type ProgramReleases struct {
 	Made            time.Time        `json:"made,omitzero"`             // Of that program
 	Items           []ProgramRelease `json:"items"`                     // The newest first. Only the first that is signed travels
 	EarlierSittings []string         `json:"earlierSittings,omitempty"` // Sittings that only a switch has ended; their signatures still count
+	Night           *NightPlan       `json:"night,omitempty"`           // Absent unless this balai installs releases with nobody present
+	Nightly         []string         `json:"nightly,omitempty"`         // Members that say that they do so
 }
 
 // Programme is the schema Programme of the OpenAPI document.
@@ -7167,6 +7177,7 @@ type Release struct {
 	Failed    string    `json:"failed,omitempty"`    // A newer version that did not come up there
 	FailedAt  time.Time `json:"failedAt,omitzero"`   // When it was tried
 	Failures  int       `json:"failures,omitempty"`  // Members at which the fetched version did not come up
+	Night     string    `json:"night,omitempty"`     // How far it is with the fetched version, if it installs releases with nobody present
 }
 
 // ReleaseSignature is the schema ReleaseSignature of the OpenAPI document.

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"encoding/hex"
 	"fmt"
 
@@ -88,6 +89,13 @@ func (n *Node) openReleases() error {
 		Sittings:   n.member.Sittings,
 		Every:      f.Config.Tuning.GossipInterval,
 		Log:        f.Log,
+		Night: upgrade.Night{
+			Choice:   f.Config.NightChoice,
+			Pace:     cmp.Or(f.Config.Tuning.UpgradePace, upgrade.RealPace),
+			Now:      f.LocalTime,
+			Voters:   n.member.RaftVoters,
+			CanSpare: func() bool { return n.monitor.CanSpareThisNode() }, // The monitor is opened later.
+		},
 	})
 	return nil
 }

@@ -21,6 +21,7 @@ type Ward struct {
 	HandedOut  bool   // it is no illness: the copy of this balai was handed out. That is told once, while Ill is set
 	Repeated   bool   // it has repeated short outages. That is also told once
 	DiskFills  bool   // its disk will be full. That is also told once
+	Release    string // a version that its node will install with nobody present. That is also told once
 	Cause      string // in English; may be empty
 
 	Since       time.Time // in the zone of this balai
@@ -71,7 +72,11 @@ var (
 		ID: "gangguan singkat berulang pada %s, selanjutnya hanya dilaporkan bila lebih dari 2 jam",
 		EN: "repeated short outages at %s, from now on reported only after 2 hours",
 	}
-	diskWords   = domain.Label{ID: "disk %s akan penuh", EN: "the disk will be full at %s"}
+	diskWords  = domain.Label{ID: "disk %s akan penuh", EN: "the disk will be full at %s"}
+	nightWords = domain.Label{
+		ID: "versi baru akan dipasang sendiri di %s, paling cepat dua hari lagi",
+		EN: "a new version will be installed by itself at %s, in two days at the earliest",
+	}
 	othersWords = domain.Label{ID: " dan %d lainnya", EN: " and %d more"}
 )
 
@@ -108,6 +113,10 @@ func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *re
 		case w.DiskFills:
 			ifTold[w.Key], news[diskWords] = true, append(news[diskWords], name)
 			details = append(details, w.details(p.Language))
+		case w.Release != "":
+			name.note = w.Release
+			ifTold[w.Key], news[nightWords] = true, append(news[nightWords], name)
+			details = append(details, w.details(p.Language))
 		case w.Ill:
 			ifTold[w.Key], fallen = true, append(fallen, w)
 		case told:
@@ -136,7 +145,7 @@ func (s *Sender) tellOfWards(ctx context.Context, p access.AlertRecipient, r *re
 
 func illnessWords(news map[domain.Label][]mention, l domain.Language) string {
 	var parts []string
-	for _, words := range []domain.Label{illWords, repeatWords, wellWords, wasIllWords, handedWords, diskWords} {
+	for _, words := range []domain.Label{illWords, repeatWords, wellWords, wasIllWords, handedWords, diskWords, nightWords} {
 		if list := listOf(news[words], l); list != "" {
 			parts = append(parts, fmt.Sprintf(words.In(l), list))
 		}

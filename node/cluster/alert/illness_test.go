@@ -104,6 +104,17 @@ func TestADiskThatWillBeFullIsMailedOnce(t *testing.T) {
 	b.expect("")
 }
 
+func TestAnUnattendedUpgradeIsAnnouncedOnce(t *testing.T) {
+	b := newBalai(t, "local")
+	b.expect("Pesan uji")
+	b.cfg.WatchedBalai = func(domain.Actor) ([]alert.Ward, error) {
+		return []alert.Ward{{Key: "release 1.3", Name: domain.Label{ID: "Antasena"}, Ill: true, Known: true, Release: "1.3"}}, nil
+	}
+	b.restart()
+	b.expect("versi baru akan dipasang sendiri di Antasena (1.3)")
+	b.expect("")
+}
+
 func TestAnAbsentAdminHearsOfTheEndAlsoAfterARestart(t *testing.T) {
 	b := newBalai(t, "local")
 	b.expect("Pesan uji")

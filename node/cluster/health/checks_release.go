@@ -27,8 +27,16 @@ var releaseWaits = check{
 	step:     "Install it on the node's machine, at a quiet hour.",
 	command:  "upgrade",
 	find: func(f Facts, _ *History) []observation {
-		return observationIf(f.Release.Waits && f.Release.Failures == 0, "A new version of the program has arrived",
-			fmt.Sprintf("the federation officers have signed version %s", f.Release.Fetched))
+		r := f.Release
+		hasOwnReminder := r.Failures > 0 || r.Night.Installs()
+		if !r.Waits || hasOwnReminder {
+			return nil
+		}
+		return []observation{{
+			title:    "A new version of the program has arrived",
+			evidence: fmt.Sprintf("the federation officers have signed version %s", r.Fetched),
+			step:     stepsWithoutNight[r.Night],
+		}}
 	},
 }
 

@@ -9,6 +9,7 @@ import (
 // no lamp, exit code or alarm speaks of them.
 var reminders = []check{
 	releaseWaits,
+	releaseAtNight,
 	releaseFailed,
 	releaseLapsed,
 	diskForecast,

@@ -38,6 +38,8 @@ type Release struct {
 	Failed   string    `json:"failed,omitempty" doc:"A newer version that did not come up there"`
 	FailedAt time.Time `json:"failedAt,omitzero" doc:"When it was tried"`
 	Failures int       `json:"failures,omitempty" doc:"Members at which the fetched version did not come up"`
+
+	Night NightState `json:"night,omitempty" doc:"How far it is with the fetched version, if it installs releases with nobody present"`
 }
 
 // A StatedBackup is what others are told of a node's backups.
@@ -146,7 +148,7 @@ func (v *Vitals) tidy() bool {
 	}
 	versions := []*string{&v.Version}
 	if r := v.Release; r != nil {
-		versions = append(versions, &r.Fetched, &r.Running, &r.Failed)
+		versions = append(versions, &r.Fetched, &r.Running, &r.Failed, (*string)(&r.Night))
 		if !printable(r.FailedAt) {
 			return false
 		}

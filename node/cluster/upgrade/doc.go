@@ -6,8 +6,9 @@
 //	service.go   how people sign, withdraw, hand in and look
 //	shelf.go     the packages on this node's disk
 //	travel.go    how list and packages go from member to member
+//	night.go     when a balai that has chosen so installs a release with nobody present
 //	deb.go       the program inside a package
 //
-// Nothing here installs anything: a person does that, with serasi upgrade. All of it is public
+// Nothing here installs anything: root does that, with serasi upgrade. All of it is public
 // and comes again from the other members, so it lies in plain files and in no backup.
 package upgrade

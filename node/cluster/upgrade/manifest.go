@@ -37,6 +37,7 @@ type Manifest struct {
 	Made    time.Time // of the newest commit in its history; of two programs the later one is the newer
 	Go      string    // the compiler, without which nobody gets the same checksums
 	Builds  []Build
+	Series  int // see the constant; 0 if the manifest names none
 }
 
 // A Build is the program for one platform, and the Debian package in which it travels.
@@ -58,6 +59,8 @@ go (go[0-9a-z.]{1,20})
 )+)(?:also [ -~]+
 )*$`)
 
+var seriesLine = regexp.MustCompile(`(?m)^also series (\d{1,6})$`)
+
 // ParseManifest reads the text of a manifest. The error is Invalid.
 func ParseManifest(text string) (Manifest, error) {
 	wrong := domain.JoinFieldErrors(domain.FieldError{Field: "text", Words: "is not the file RELEASE that make dist writes"})
@@ -73,6 +76,9 @@ func ParseManifest(text string) (Manifest, error) {
 		return Manifest{}, wrong
 	}
 	m := Manifest{Version: part[1], Commit: part[2], Made: made, Go: part[4]}
+	if series := seriesLine.FindStringSubmatch(text); series != nil {
+		m.Series, _ = strconv.Atoi(series[1]) // the form allows only digits
+	}
 	for line := range strings.Lines(part[5]) {
 		word := strings.Fields(line)
 		size, err := strconv.ParseInt(word[2], 10, 64)

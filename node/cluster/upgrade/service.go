@@ -32,6 +32,7 @@ type Config struct {
 	Log        *slog.Logger
 
 	Sittings func() (multisig.Sittings, error) // nil: only signatures of today's sitting count
+	Night    Night
 }
 
 // Members is the federation as this feature needs it.
@@ -62,6 +63,7 @@ type Service struct {
 
 	earlier    []string // sittings before the council's whose signatures still count
 	lastSigned entry
+	dates      releaseDates
 }
 
 // New returns the service of a data folder. It fetches nothing before Run.
@@ -74,6 +76,7 @@ func New(c Config) *Service {
 	}, broadcast.List{Own: s.ownStock, Merge: s.takeList})
 	s.failure = s.shelf.loadFailure(c.Made)
 	s.lastSigned = s.shelf.loadLastSigned()
+	s.dates = s.shelf.loadDates()
 	text, err := os.ReadFile(s.shelf.path(listFile))
 	if err == nil {
 		err = json.Unmarshal(text, &s.list)
@@ -134,6 +137,9 @@ type Releases struct {
 	Items   []Release        `json:"items" doc:"The newest first. Only the first that is signed travels"`
 
 	EarlierSittings []string `json:"earlierSittings,omitempty" doc:"Sittings that only a switch has ended; their signatures still count"`
+
+	Night   *NightPlan         `json:"night,omitempty" doc:"Absent unless this balai installs releases with nobody present"`
+	Nightly []domain.BalaiCode `json:"nightly,omitempty" doc:"Members that say that they do so"`
 }
 
 // A Release is a manifest, what the officers have said of it, and how far it has come.
@@ -161,6 +167,12 @@ func (s *Service) Releases(ctx context.Context, by domain.Actor) (Releases, erro
 
 // Known is Releases for a caller that has asked for the right itself.
 func (s *Service) Known() (Releases, error) {
+	all, err := s.known()
+	s.checkLedgerCanSpare(all.Night)
+	return all, err
+}
+
+func (s *Service) known() (Releases, error) {
 	stocks := broadcast.Notices[stock](s.exchange.View())
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -169,6 +181,7 @@ func (s *Service) Known() (Releases, error) {
 	}
 	stocks[s.cfg.Self] = s.stock()
 	all := Releases{Council: s.council, Version: s.cfg.Version, Made: s.cfg.Made, Items: []Release{}, EarlierSittings: s.earlier}
+	all.Night, all.Nightly = s.nightPlan(stocks), nightlyAmong(stocks)
 	for _, e := range s.withLapsed(s.list) {
 		r := Release{
 			Version: e.Version, Made: e.Made, State: e.state, Text: e.Text, Approvals: append([]multisig.Approval{}, e.Approvals...),
@@ -209,6 +222,9 @@ func (s *Service) Progress() (p health.Release) {
 	if b, built := current.For(Platform); built && s.shelf.has(b) == b.Bytes {
 		p.Fetched, p.Waits = current.Version, current.Made.After(s.cfg.Made)
 		p.Failures = len(failedAt(stocks, current.Version))
+	}
+	if plan := s.nightPlan(stocks); plan != nil && plan.Version != "" {
+		p.Night = plan.State.Stated()
 	}
 	for _, e := range s.list {
 		if e.Version == s.cfg.Version && e.state == Signed {

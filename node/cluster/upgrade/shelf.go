@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"serasi/node/domain"
@@ -103,7 +104,8 @@ func (s shelf) clear(keep map[string]Build) error {
 	files, err := os.ReadDir(string(s))
 	for _, f := range files {
 		name, _, _ := strings.Cut(f.Name(), ".")
-		if _, kept := keep[name]; !kept && f.Name() != listFile && f.Name() != lastSignedFile && f.Name() != failureFile {
+		_, kept := keep[name]
+		if !kept && !slices.Contains([]string{listFile, lastSignedFile, failureFile, datesFile}, f.Name()) {
 			err = errors.Join(err, os.Remove(s.path(f.Name())))
 		}
 	}

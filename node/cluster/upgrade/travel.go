@@ -38,6 +38,10 @@ type stock struct {
 	Platform string   `json:"platform"`
 	Runs     string   `json:"runs"`
 	Failed   string   `json:"failed,omitempty"` // a later version that did not come up there
+
+	Nightly   bool   `json:"nightly,omitempty"`   // it installs releases with nobody present
+	GoesFirst string `json:"goesFirst,omitempty"` // a version that it may be trying now, before any other member
+	Proven    bool   `json:"proven,omitempty"`    // it has run its version for a day
 }
 
 func (k stock) holds(b Build) bool { return slices.Contains(k.Holds, b.Package) }
@@ -45,6 +49,8 @@ func (k stock) holds(b Build) bool { return slices.Contains(k.Holds, b.Package) 
 // stock is what this node has. The caller holds mu.
 func (s *Service) stock() stock {
 	k := stock{List: Checksum(s.text), Platform: Platform, Runs: s.cfg.Version, Failed: s.failure.Version}
+	_, k.Nightly = s.nightChoice()
+	k.Proven = s.hasRunForADay()
 	current, _ := s.list.current()
 	for _, b := range current.Builds {
 		if s.shelf.has(b) == b.Bytes {
@@ -67,12 +73,26 @@ func (s *Service) Run(ctx context.Context) { s.exchange.Run(ctx) }
 // ownStock is broadcast.List.Own.
 func (s *Service) ownStock(_ context.Context, announced bool) (any, multisig.Council, error) {
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(s.list) == 0 && !announced {
-		return nil, s.council, nil
+	isQuiet := len(s.list) == 0 && !announced
+	s.mu.Unlock()
+	if isQuiet {
+		return nil, multisig.Council{}, nil
 	}
-	err := s.take()
-	return s.stock(), s.council, err
+	stocks := broadcast.Notices[stock](s.exchange.View())
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := s.take(); err != nil {
+		return nil, s.council, err
+	}
+	if err := s.noteDates(); err != nil {
+		s.cfg.Log.Debug("an unattended upgrade waits for the disk", "err", err) // the checks of the disk report the fault
+	}
+	own := s.stock()
+	stocks[s.cfg.Self] = own
+	if night, isOn := s.nightFacts(stocks); isOn && night.claimsFirst() {
+		own.GoesFirst = night.release.Version
+	}
+	return own, s.council, nil
 }
 
 // download fetches the next piece of the current release, and reports whether one has come.

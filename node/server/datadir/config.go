@@ -15,6 +15,7 @@ import (
 	"serasi/federation"
 	"serasi/federation/link"
 	"serasi/node/cluster/alert"
+	"serasi/node/cluster/upgrade"
 	"serasi/node/domain"
 	"serasi/node/domain/timezone"
 	"serasi/node/platform/access"
@@ -35,6 +36,8 @@ type Config struct {
 	// KeyUnprotected reports whether systemd keeps the root key with neither a chip nor a passphrase, although the admin
 	// has not chosen that. It may be nil.
 	KeyUnprotected func() bool
+	// NightChoice returns when root has chosen to install releases with nobody present, or false. It may be nil.
+	NightChoice func() (upgrade.NightChoice, bool)
 
 	Listen    string // host:port between balai
 	Advertise string // host:port that other balai dial; empty means Listen, and this machine if that is every address
@@ -113,6 +116,7 @@ type Tuning struct {
 	LedgerVersion  uint16             // with which a new federation begins; 0: ledger.Initial
 	HidesLeaseFlag bool               // gossip does not say that the node renews its lease, so the others take it for release 1.1
 	HidesHoldFlag  bool               // likewise, that it keeps the holds on erasure of other balai
+	UpgradePace    upgrade.Pace       // the waits of an unattended upgrade
 	System         System
 	Network        link.Network // on which the node dials and listens
 

@@ -8,6 +8,7 @@ import (
 
 	"serasi/federation/rpc"
 	"serasi/node/cluster/health"
+	"serasi/node/domain"
 )
 
 // A noMajority lists the voters without which there is no majority.
@@ -66,4 +67,16 @@ func missingAtInviter(err error) noMajority {
 		return ""
 	}
 	return noMajority(list)
+}
+
+// RaftVoters returns the balai whose votes make the majority, in order. It is empty until this node is admitted.
+func (m *Member) RaftVoters() (voters []domain.BalaiCode) {
+	c := m.Connection()
+	if c == nil {
+		return nil
+	}
+	for _, code := range c.ledger.Status().RaftVoters() {
+		voters = append(voters, domain.BalaiCode(code))
+	}
+	return voters
 }

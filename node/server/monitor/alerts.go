@@ -64,6 +64,16 @@ func (m *Monitor) wardsOf(f health.Facts, all health.ClusterHealth, code domain.
 	return wards
 }
 
+// nightInstall is told once for each release, when its two days of notice begin.
+func nightInstall(f health.Facts, c health.Checkup, name domain.Label) []alert.Ward {
+	reminder, due := domain.First(c.Reminders, func(a health.Finding) bool { return a.Code == health.CodeNightInstall })
+	if !due {
+		return nil
+	}
+	version := f.Release.Fetched
+	return []alert.Ward{{Key: "release " + version, Name: name, Ill: true, Known: true, Release: version, Step: reminder.Step}}
+}
+
 // diskForecast is told once, while there is still time to make room.
 func diskForecast(c health.Checkup, name domain.Label) []alert.Ward {
 	reminder, due := domain.First(c.Reminders, func(a health.Finding) bool { return a.Code == "disk.forecast" })

@@ -259,6 +259,12 @@ func (m *Monitor) ShutDown(ctx context.Context) {
 	}
 }
 
+// CanSpareThisNode reports whether the ledger goes on while this node restarts.
+func (m *Monitor) CanSpareThisNode() bool {
+	facts, _ := m.examine()
+	return facts.CanSpareThisNode()
+}
+
 // CannotStore reports whether the node could store nothing when it last looked.
 func (m *Monitor) CannotStore() bool {
 	m.mu.Lock()

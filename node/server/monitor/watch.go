@@ -151,6 +151,7 @@ func (m *Monitor) Wards(by domain.Actor) (wards []alert.Ward, err error) {
 	}
 	if watching.Has(facts.Balai) {
 		wards = append(wards, diskForecast(checkup, names[facts.Balai])...)
+		wards = append(wards, nightInstall(facts, checkup, names[facts.Balai])...)
 	}
 	return append(wards, m.handedOut()...), nil
 }

@@ -302,7 +302,12 @@ func (v *pageRequest) versionGroups(w health.ClusterHealth) (title string, group
 		switch next {
 		case b.Version, release(b).Running:
 			return v.T("watch.release.running")
+		case release(b).Failed:
+			return v.T("watch.release.failed")
 		case release(b).Fetched:
+			if release(b).Night.Installs() {
+				return v.T("watch.release.night")
+			}
 			return v.T("watch.release.fetched")
 		}
 		return v.T("watch.release.lacking")

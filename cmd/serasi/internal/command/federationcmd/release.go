@@ -60,6 +60,7 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 		a.Tell("%s", a.T("Admin pusat belum menandatangani rilis.", "The federation officers have signed no release yet."))
 	}
 	a.WarnIfWithdrawn(all)
+	a.tellOfNights(all)
 	a.Tell(a.T("Kode verifikasi admin pusat, untuk dibacakan kepada balai lain: %s",
 		"Fingerprint of the officers, to read out to another balai: %s"), CouncilOf(all).Fingerprint())
 	return err
@@ -108,8 +109,8 @@ func (a Commands) releaseSign() *cobra.Command {
 				a.Tell(a.T("Perlu %d tanda tangan lagi. Admin pusat lain, di server mana pun: serasi release sign %s", "%d more signatures are needed. Other officers, at any node: serasi release sign %s"),
 					all.Council.K-len(r.Approvals), r.Version)
 			} else {
-				a.Tell("%s", a.T("Rilis dikirim ke semua balai. Di sana seseorang memasangnya: serasi upgrade",
-					"The release travels to every balai. There a person installs it: serasi upgrade"))
+				a.Tell("%s", a.T("Rilis dikirim ke semua balai. Di sana rilis dipasang dengan serasi upgrade, atau sendiri pada malam hari.",
+					"The release travels to every balai. There serasi upgrade installs it, or the node does at night."))
 			}
 			return err
 		}),

@@ -15,6 +15,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/installer"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
+	"serasi/node/cluster/upgrade"
 	"serasi/node/server"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
@@ -69,6 +70,10 @@ func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
 	}
 	r := a.newRunner(cmd, now)
 	cfg.Log, r.reloads = r.log, reloads
+	cfg.NightChoice = func() (upgrade.NightChoice, bool) { return installer.NightChoice(a.Dir) }
+	if now.Rehearsal {
+		cfg.Tuning.UpgradePace = upgrade.PracticePace
+	}
 	return r.run(ctx, cfg)
 }
 

@@ -82,9 +82,7 @@ func (s *Supervisor) askedHere() (trial, bool) {
 	if !asked {
 		return t, false
 	}
-	ours, err := os.Stat(s.Dir)
-	theirs, also := os.Stat(t.Dir)
-	return t, err == nil && also == nil && os.SameFile(ours, theirs)
+	return t, isSameFolder(s.Dir, t.Dir)
 }
 
 // RunUntilTrial runs a node, and returns ErrTrial if it stopped for one.

@@ -2,15 +2,9 @@ package installer
 
 import (
 	"context"
-	"crypto/rand"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os/exec"
-	"path/filepath"
-	"slices"
-	"strings"
 	"syscall"
 	"time"
 
@@ -25,7 +19,6 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/multisig"
 	"serasi/node/cluster/upgrade"
-	"serasi/node/server/datadir"
 )
 
 // upgrading is what the flags of serasi upgrade say.
@@ -34,6 +27,8 @@ type upgrading struct {
 	wait     time.Duration
 	dry      bool
 	noBackup bool
+	atNight  string // an hour, or off
+	ifDue    bool   // nobody is present
 }
 
 func (a Commands) UpgradeCommand() *cobra.Command {
@@ -52,6 +47,10 @@ func (a Commands) UpgradeCommand() *cobra.Command {
 	f.DurationVar(&u.wait, "wait", 10*time.Minute, a.T("berapa lama program baru boleh bersiap", "how long the new program may take to come up"))
 	f.BoolVar(&u.noBackup, "no-backup", false,
 		a.T("tanpa cadangan, untuk server tanpa kasus", "without a backup, for a node that holds no cases"))
+	f.StringVar(&u.atNight, "at-night", "", a.T("pasang sendiri rilis berikutnya mulai jam ini, mis. 1; off: berhenti",
+		"install later releases unattended from this hour, such as 1; off: stop that"))
+	f.BoolVar(&u.ifDue, "if-due", false, a.T("untuk timer: pasang tanpa bertanya, hanya bila sudah giliran balai ini",
+		"for a timer: install without questions, and only if it is this balai's turn"))
 	a.DryRunFlag(cmd, &u.dry)
 	return cmd
 }
@@ -68,9 +67,35 @@ func (a Commands) upgrade(ctx context.Context, u upgrading) error {
 	if err != nil {
 		return err
 	}
-	if u.dry || s.inImage() {
+	isAboutNights := u.atNight != "" || u.ifDue
+	switch {
+	case isAboutNights && u.dry, u.atNight != "" && u.ifDue:
+		return exit.Usagef("--at-night", "%s", a.T("pilih salah satu: --at-night, --if-due, --dry-run",
+			"choose one of --at-night, --if-due and --dry-run"))
+	case u.atNight != "":
+		return a.chooseNight(ctx, s, u)
+	case u.ifDue:
+		return a.upgradeIfDue(ctx, s, u)
+	case u.dry || s.inImage():
 		return a.lookAtUpgrade(ctx, s, u)
 	}
+	return a.stageAndTry(ctx, s, u)
+}
+
+func (a Commands) upgradeIfDue(ctx context.Context, s staging, u upgrading) error {
+	hasWork, err := a.hasWorkTonight(ctx, s)
+	if err != nil {
+		return err
+	}
+	if !hasWork {
+		a.AddToJSON("changed", false)
+		return nil
+	}
+	a.Yes, a.NoInput = true, true
+	return a.stageAndTry(ctx, s, u)
+}
+
+func (a Commands) stageAndTry(ctx context.Context, s staging, u upgrading) error {
 	lock, err := s.lock()
 	if err != nil {
 		return a.stageRefused(err)
@@ -268,54 +293,6 @@ func (a Commands) badTime(s client.Status, members []client.Member) (warnings []
 	return warnings
 }
 
-// prepareTrial does all that leaves the node running: it checks, asks, and backs up. The trial
-// has no id if there is nothing to install.
-func (a Commands) prepareTrial(ctx context.Context, s staging, u upgrading) (t trial, err error) {
-	c, err := a.UserClient()
-	if err != nil {
-		return t, err
-	}
-	if _, err := c.Backups(ctx); err != nil { // takes the right to run the node, before any question
-		return t, err
-	}
-	o, err := a.offered(ctx, c)
-	if err != nil || o == nil {
-		return t, err
-	}
-	if err := a.confirmOfficers(s, o.officers, u.officers); err != nil {
-		return t, err
-	}
-	if err := s.put(upgrade.PackageFile(a.Dir, o.build), o.build); errors.Is(err, upgrade.ErrChecksum) {
-		hint := fmt.Sprintf(a.T("Hapus %s; server mengambilnya lagi.", "Remove %s; the node fetches it again."),
-			upgrade.PackageFile(a.Dir, o.build))
-		return t, &exit.Error{Code: exit.Failed, Message: a.Explain(err).Message, Hint: hint}
-	} else if err != nil {
-		return t, err
-	}
-	t = trial{Version: o.Version, Made: o.Made, Wait: u.wait}
-	if t.Leader, err = a.showOffer(ctx, c, *o); err != nil {
-		return t, err
-	}
-	if err := a.Confirm(o.Version, a.T("Server berhenti dua kali, sebentar.", "The node stops twice, for a moment.")); err != nil {
-		return t, err
-	}
-	if err := a.checkStaged(ctx, s, *o); err != nil {
-		return t, err
-	}
-	if !u.noBackup {
-		if t.Backup, err = a.backUpFirst(ctx, c); err != nil {
-			return t, err
-		}
-	}
-	// A question may have stood for an hour.
-	if now, err := a.offered(ctx, c); err != nil || now == nil || now.build != o.build || now.officers.Fingerprint() != o.officers.Fingerprint() {
-		return t, errors.Join(err, exit.Errorf(a.T("%s sementara itu ditarik atau diganti; tidak ada yang dipasang", "%s was withdrawn or replaced meanwhile; nothing was installed"), o.Version))
-	}
-	t.ID = rand.Text()
-	t.Dir, err = filepath.Abs(a.Dir)
-	return t, err
-}
-
 // confirmOfficers holds the officers that the node names against a fingerprint which a person has
 // brought from elsewhere. Whoever has taken over the node's account could name any keys, and would
 // have root install what they like. So --yes does not answer this, and the right answer is not shown.
@@ -356,46 +333,4 @@ func (a Commands) compareOfficers(c multisig.Council, heard string) error {
 		}
 	}
 	return nil
-}
-
-// checkStaged asks the new program what it is. A later commit of an old branch knows fewer formats.
-func (a Commands) checkStaged(ctx context.Context, s staging, o offer) error {
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	var is struct {
-		Version       string
-		Made          time.Time
-		Ledger, Store int
-	}
-	out, err := exec.CommandContext(ctx, s.file(stagedProgram), "version", "-o", "json").Output()
-	if err == nil {
-		err = json.Unmarshal(out, &is)
-	}
-	switch ledger, store := datadir.KnownVersions(); {
-	case err != nil:
-		return exit.Errorf(a.T("%s tidak dapat dijalankan di komputer ini (%v); tidak ada yang dipasang", "%s does not run on this machine (%v); nothing was installed"), o.Version, err)
-	case is.Version != o.Version || !is.Made.Equal(o.Made):
-		return exit.Errorf(a.T("program di dalam %s menyebut dirinya %s; tidak ada yang dipasang",
-			"the program in %s calls itself %s; nothing was installed"), o.Version, format.Plain(is.Version+", "+a.Time(is.Made)))
-	case is.Ledger < ledger || is.Store < store:
-		return exit.Errorf(a.T("%s hanya mengenal format yang lebih tua daripada program ini; tidak ada yang dipasang", "%s knows only older formats than this program; nothing was installed"), o.Version)
-	}
-	return nil
-}
-
-// backUpFirst has the node make a backup, and returns its name.
-func (a Commands) backUpFirst(ctx context.Context, c *client.Client) (string, error) {
-	a.Tell("%s", a.T("Mencadangkan...", "Backing up..."))
-	made, err := c.BackUp(ctx)
-	if err != nil || len(made.Kept) == 0 {
-		f := &exit.Error{Code: exit.Failed, Message: a.T("tanpa cadangan tidak ada yang dipasang", "without a backup nothing is installed"), Cause: err}
-		if err != nil {
-			f.Details = []string{a.Explain(err).Message}
-		}
-		f.Hint = a.T("Untuk server tanpa kasus, atau sesudah serasi backup FILE: --no-backup",
-			"For a node without cases, or after serasi backup FILE: --no-backup")
-		return "", f
-	}
-	newest := slices.MaxFunc(made.Kept, func(x, y client.BackupOnDisk) int { return x.Made.Compare(y.Made) })
-	return filepath.Base(strings.ReplaceAll(format.Plain(newest.Name), " ", "")), nil
 }

@@ -152,6 +152,11 @@ func WaitForNode(ctx context.Context, a *cli.App) error {
 // Control runs systemctl on the node's service.
 func Control(a *cli.App, words ...string) error { return control(a, Unit, words...) }
 
+// ControlUpgradeTimer runs systemctl on the timer of unattended upgrades.
+func ControlUpgradeTimer(a *cli.App, words ...string) error {
+	return control(a, "serasi-upgrade.timer", words...)
+}
+
 func control(a *cli.App, unit string, words ...string) error {
 	out, err := exec.Command("systemctl", append(words, "--quiet", unit)...).CombinedOutput()
 	if err != nil {
