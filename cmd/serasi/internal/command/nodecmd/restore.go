@@ -247,8 +247,8 @@ func (a Commands) tellRestored(got restore.Result) {
 			warn(a.T("%s tidak punya salinan lengkap: ruangnya penuh, atau disknya sendiri hilang.",
 				"%s has no complete copy: it had no room, or has lost its own disk."), s.Balai)
 		case s.Short:
-			warn(a.T("%s punya lebih sedikit daripada server cadangan lain: servernya sempat mati, atau bagian akhirnya ditahan.",
-				"%s has less than the other backup peer: it was away, or it holds back the end."), s.Balai)
+			warn(a.T("Salinan di %s lebih lama, jadi salinan di server cadangan lain yang dipakai. Mungkin server itu sempat mati.",
+				"The copy at %s is older, so that of the other backup peer was used. That server may have been off."), s.Balai)
 		case anySilent:
 			a.Tell(a.T("%s punya pekerjaan sampai %s.", "%s has the work until %s."), s.Balai, a.Time(s.Until))
 		case got.MissingDocuments > 0:
@@ -270,8 +270,8 @@ func (a Commands) tellRestored(got restore.Result) {
 		warn(a.T("%d dokumen belum sampai ke server cadangan, dan hilang. Dokumen itu ditandai di kasusnya, dan pengunggahnya mendapat tugas.",
 			"%d documents had not reached a backup peer, and are lost. Their cases show them, and whoever uploaded them gets a task."), got.MissingDocuments)
 	}
-	a.Tell("%s", a.T("Server menanyakan catatan antarbalai dahulu sebelum boleh menyunting kasus yang dikenal di sana.",
-		"The node first asks the ledger what became of its cases before it edits them."))
+	a.Tell("%s", a.T("Kasus yang pernah dirujuk ke balai lain baru dapat diubah setelah server ini tersinkron dengan balai lain.",
+		"Cases that were ever offered or transferred can be edited once this node has caught up with the other balai."))
 	if got.MissingDocuments > 0 && len(got.Sources) > 0 {
 		a.Tell(a.T("Pekerjaan lainnya sampai %s sudah kembali. Tanyakan kepada staf apa yang mereka tulis sesudah itu.",
 			"All other work until %s is back. Ask the staff what they wrote after that."), a.Time(got.Until))
