@@ -35,13 +35,14 @@ func TestTheReadmeStaysShort(t *testing.T) {
 }
 
 func TestEachReleaseHasItsSectionsInOneOrder(t *testing.T) {
-	order := regexp.MustCompile(`^(Leaks closed;)?(Corrected results;)?To do;(Stricter;)?(Deprecated;)?(Also new[^;]*;)*$`)
+	order := regexp.MustCompile(`^To do;Highlights;(Leaks closed;)?(Corrected results;)?(Stricter;)?(Deprecated;)?(Also new[^;]*;)*$`)
 	heading := regexp.MustCompile(`(?m)^### (.+)$`)
 	for _, release := range strings.Split(readDocument(t, "CHANGELOG.md"), "\n## ")[1:] {
 		number, _, _ := strings.Cut(release, " ")
-		highlights, _, _ := strings.Cut(release, "\n### ")
+		_, highlights, _ := strings.Cut(release, "\n### Highlights")
+		highlights, _, _ = strings.Cut(highlights, "\n### ")
 		if n := strings.Count(highlights, "\n- "); n < 1 || n > 10 {
-			t.Errorf("release %s opens with %d highlights, and needs one to ten", number, n)
+			t.Errorf("release %s has %d highlights, and needs one to ten", number, n)
 		}
 		var sections strings.Builder
 		for _, found := range heading.FindAllStringSubmatch(release, -1) {
