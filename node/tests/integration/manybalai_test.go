@@ -1,11 +1,11 @@
 package integration_test
 
 import (
-	"slices"
 	"cmp"
 	"fmt"
 	"net/http"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
