@@ -1,6 +1,7 @@
 package main
 
 import (
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -29,8 +30,13 @@ func TestAScriptRecoversTheLedgerOnlyWhenToldTo(t *testing.T) {
 		survivor.script(exit.OK, `"changed": false`)
 		survivor.script(exit.Usage, "no question", "--answer", "voters-lost=yes")
 
+		// A member with an event that the survivor lacks does not rejoin by itself.
+		survivor.Stop()
+		d.Leader().Must("admin", http.MethodPost, "/invitations", map[string]string{"code": "LATER"}, nil)
+		cutOff.WaitLevel()
 		d.Kill(d.desks[2].Code)
 		d.Kill(cutOff.Code)
+		survivor.Start()
 		virtual.Sleep(5 * time.Minute)
 		survivor.script(exit.NoQuorum, `"question": "voters-are-lost"`, "--yes")
 		told := []string{"--answer", "voters-are-lost=yes,was-reverted=no"}

@@ -1,6 +1,7 @@
 package integration_test
 
 import (
+	"errors"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -379,16 +380,30 @@ var regrouped = []incident{
 		happens: func(s *scene) {
 			s.at = s.Of("MGL")
 			s.Of("SRK").Stop()
+			for _, b := range s.Balai[1:] {
+				if status, err := b.Status(); err == nil && status.Raft.Role == "learner" {
+					b.Stop()
+				}
+			}
+			// The two other voters get an event that the survivor lacks, so they wait for their admins.
+			voters := slices.DeleteFunc(slices.Clone(s.Balai), func(b *nodetest.Balai) bool { return !b.Alive() })
 			s.at.Must("admin", http.MethodPost, "/invitations", map[string]string{"code": "LATER"}, nil)
-			s.at.WaitLevel() // it has an event that the survivor lacks, so it waits for its admin
-			for _, b := range s.Balai {
+			s.WaitFor("both voters to have that event", func() bool {
+				first, firstErr := voters[0].Status()
+				second, secondErr := voters[1].Status()
+				return errors.Join(firstErr, secondErr) == nil && first.Ledger.Index == second.Ledger.Index
+			})
+			for _, b := range voters {
 				b.Stop()
 			}
 			s.Of("SRK").Recover()
 			s.Of("SRK").Start()
-			s.at.Start()
+			for _, b := range voters {
+				b.Start()
+				s.sees(b, []string{"ledger.superseded"}, nil)
+			}
 		},
-		mended: func(s *scene) { // the others never heard of it, and cannot ask who was there
+		mended: func(s *scene) { // the member without a vote never heard of it, and cannot ask who was there
 			s.Of("SRK").Stop()
 			for _, b := range s.Balai {
 				if b.Code != "SRK" {
