@@ -31,7 +31,7 @@ func TestThePackageInstallsAReleaseAtNight(t *testing.T) {
 		serasi officer new --out A.key --passphrase-file pass
 		cp /usr/bin/serasi /root/voter
 		/root/voter --dir /root/srk init --code SRK --zone WIB --officer A.key.pub --seats 1 --profile lan --rehearsal \
-			--listen 127.0.0.1:7500 --people 127.0.0.1:8500
+			--listen 127.0.0.1:7500 --people 127.0.0.1:8500 -o json >made
 		systemd-run --quiet /root/voter --dir /root/srk run
 		until /root/voter --dir /root/srk invite TMG --out TMG.undangan; do sleep 1; done
 		sed -i 's/^profile:.*/profile: lan/' /etc/serasi/serasi.yaml
@@ -43,12 +43,14 @@ func TestThePackageInstallsAReleaseAtNight(t *testing.T) {
 
 	m.Run(`serasi upgrade --at-night "$(TZ=WIB-7 date +%H)" --yes --fingerprint ` + m.officersFingerprint())
 	m.says("systemctl is-active serasi-upgrade.timer", "active")
-	m.Run(`mkdir /etc/systemd/system/serasi-upgrade.timer.d
+	m.Run(`set -e
+		mkdir /etc/systemd/system/serasi-upgrade.timer.d
 		printf '[Timer]\nOnCalendar=*:*:0/5\nAccuracySec=1s\n' >/etc/systemd/system/serasi-upgrade.timer.d/sooner.conf
 		systemctl daemon-reload && systemctl restart serasi-upgrade.timer
-		/root/voter --dir /root/srk release sign /in/v2 --request rilis.permintaan
-		serasi officer sign rilis.permintaan --officer A.key --passphrase-file pass --yes
-		/root/voter --dir /root/srk officer submit rilis.*.jawaban --packages /in/v2`)
+		code=$(sed -n 's/.*"firstCode": "\([^"]*\)".*/\1/p' made)
+		/root/voter --dir /root/srk first-admin --code "$code" --login admin --password-file pass
+		/root/voter --dir /root/srk sign-in --login admin --password-file pass
+		/root/voter --dir /root/srk release sign /in/v2 --officer A.key --passphrase-file pass --yes`)
 	m.until(5*time.Minute, "the upgrade", func() bool {
 		journal, _ := m.Try("journalctl --no-pager --unit serasi-upgrade")
 		return strings.Contains(journal, "Server menjalankan v2")
