@@ -92,7 +92,8 @@ func New(cfg Config) (*Service, error) {
 func (s *Service) Wrote(t table.Name, _, id string) {
 	_, isPending := revocation.CaseOfPendingRow(id)
 	isOwn := t == table.TracingMatters || t == table.TracingContacts || t == table.TracingNotices || t == table.TracingCounts
-	if isPending || isOwn || t.ChangesACase() {
+	mayEndANotice := isPending || isOwn || t.ChangesACase()
+	if mayEndANotice {
 		loop.Wake(s.changed)
 	}
 }

@@ -42,7 +42,8 @@ func (f Facts) CanSpareThisNode() bool {
 	others := 0
 	for _, p := range f.Peers {
 		isLeaving := p.hasShutDown() || p.seemsGone(f) // both show some seconds before it counts as silent
-		if p.Voter && p.CountsAsReachable(f) && !isLeaving {
+		staysOn := p.CountsAsReachable(f) && !isLeaving
+		if p.Voter && staysOn {
 			others++
 		}
 	}

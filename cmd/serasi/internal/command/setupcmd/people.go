@@ -93,7 +93,8 @@ func (s *setup) makeAdmin(ctx context.Context, guest *client.Client, link client
 	if err != nil {
 		return err
 	}
-	if s.NoInput && (account.Demands || s.in.admin.Login == "") {
+	needsAPerson := account.Demands || s.in.admin.Login == ""
+	if s.NoInput && needsAPerson {
 		s.adminLink = &link
 		return nil
 	}

@@ -36,7 +36,10 @@ type storedChoice struct {
 // NightChoice returns what root has chosen for the node in dir, and false if that node's admin installs releases.
 func NightChoice(dir string) (upgrade.NightChoice, bool) {
 	s, err := findStage()
-	if err != nil || !s.ours() {
+	if err != nil {
+		return upgrade.NightChoice{}, false
+	}
+	if !s.ours() {
 		return upgrade.NightChoice{}, false
 	}
 	var stored storedChoice

@@ -68,8 +68,10 @@ func (a Commands) upgrade(ctx context.Context, u upgrading) error {
 		return err
 	}
 	isAboutNights := u.atNight != "" || u.ifDue
+	hasBothNightFlags := u.atNight != "" && u.ifDue
+	hasConflictingFlags := hasBothNightFlags || isAboutNights && u.dry
 	switch {
-	case isAboutNights && u.dry, u.atNight != "" && u.ifDue:
+	case hasConflictingFlags:
 		return exit.Usagef("--at-night", "%s", a.T("pilih salah satu: --at-night, --if-due, --dry-run",
 			"choose one of --at-night, --if-due and --dry-run"))
 	case u.atNight != "":
