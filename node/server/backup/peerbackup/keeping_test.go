@@ -258,8 +258,12 @@ func TestDocumentsKeepToBudgetAndLimitAndGoOnAfterACut(t *testing.T) {
 		w.change(func() {
 			clear(w.bytes)
 			w.tamper = func(_ domain.BalaiCode, r request, b []byte) ([]byte, error) {
-				// A cut after the budget is spent would leave the rest for the next day.
-				if len(r.Chunks) == 1 && r.Chunks[0].Document != (name{}) && r.Chunks[0].Offset < 800_000 && calls.Add(1)%9 == 0 {
+				if len(r.Chunks) != 1 || r.Chunks[0].Document == (name{}) {
+					return b, nil
+				}
+				// A cut of the call that spends the budget would leave the rest for the next day.
+				leavesBudget := r.Chunks[0].Offset+r.Chunks[0].Length < 1_000_000
+				if leavesBudget && calls.Add(1)%5 == 0 {
 					return nil, domain.Unavailable.Because("the line is cut")
 				}
 				return b, nil
@@ -268,6 +272,9 @@ func TestDocumentsKeepToBudgetAndLimitAndGoOnAfterACut(t *testing.T) {
 		const size = 1_100_000
 		mgl.attach("owner", strings.Repeat("a", size))
 		mgl.waitKept()
+		if calls.Load() < 5 {
+			t.Error("no call was cut")
+		}
 		var sent int
 		if w.change(func() { sent = w.bytes["GWA"] }); sent > size*12/10 {
 			t.Errorf("%d bytes for a document of %d on a line that breaks", sent, size)
