@@ -2588,7 +2588,7 @@ func (c *Client) SetOpenData(ctx context.Context, in OpenDataInput) error {
 }
 
 // ListOpenHandoffs calls GET /api/v1/open-handoffs.
-// Stage, age and cause of each open handoff, the oldest first; nothing about the person.
+// Stage, age and cause of each open referral, the oldest first; nothing about the person.
 func (c *Client) ListOpenHandoffs(ctx context.Context, q ListOpenHandoffsQuery) (Page[OpenHandoff], error) {
 	return call[Page[OpenHandoff]](ctx, c, Request{Method: "GET", Path: "/api/v1/open-handoffs", Query: values(q)})
 }

@@ -3050,9 +3050,10 @@ type FlowSummary struct {
 	Behind  bool         `json:"behind,omitempty"` // That is over a minute ago, so later steps may be missing
 	By      string       `json:"by"`
 	From    string       `json:"from"`
-	Until   string       `json:"until"` // The last day of the last period
-	Exact   bool         `json:"exact"` // Otherwise each count is a band of five, and routes and reasons with fewer than five are left out
-	Open    CountRange   `json:"open"`  // Handoffs that are open now
+	Until   string       `json:"until"`   // The last day of the last period
+	Founded string       `json:"founded"` // The first day of the federation. Periods before it are left out
+	Exact   bool         `json:"exact"`   // Otherwise each count is a band of five, and routes and reasons with fewer than five are left out
+	Open    CountRange   `json:"open"`    // Handoffs that are open now
 	Total   FlowFigures  `json:"total"`
 	Periods []FlowPeriod `json:"periods"` // Oldest first
 	Routes  []FlowRoute  `json:"routes"`  // The one with the most offers first
@@ -8991,7 +8992,7 @@ type Watched struct {
 	Closed    bool            `json:"closed,omitempty"`   // Nobody can dial it
 	Carriers  []string        `json:"carriers,omitempty"` // Members that pass on its connections
 	Late      int             `json:"late,omitempty"`     // Handoffs to it that are late
-	Waiting   int             `json:"waiting,omitempty"`  // Open handoffs between all balai in which the next step is its own
+	Waiting   int             `json:"waiting,omitempty"`  // Open referrals between all balai in which the next step is its own
 	Stated    time.Time       `json:"stated,omitzero"`    // When it signed its figures, by its own clock
 	Vitals    *Vitals         `json:"vitals,omitempty"`   // Absent if it says nothing of itself yet
 	Ready     *bool           `json:"ready,omitempty"`    // Its whole readiness list holds; absent if that is not known

@@ -52,7 +52,9 @@ func New(cfg Config) *Service {
 }
 
 // Hooks implements feature.Feature.
-func (s *Service) Hooks() feature.Hooks { return feature.Hooks{Events: s.eventHandlers(), Run: s.Run} }
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Run: s.Run, Tasks: Tasks()}
+}
 
 func (*Service) eventHandlers() feature.EventHandlers {
 	return feature.IgnoreAll("an answer holds bands of five people as they were on its day, and names nobody")

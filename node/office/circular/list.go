@@ -115,22 +115,33 @@ func (l list) versions(among func(entry) bool) map[string]int {
 	return highest
 }
 
+// ofSubject returns the versions of t's subject. A search keeps a pass over all circulars from growing with their square.
+func (l list) ofSubject(t Text) list {
+	subject := t.subject()
+	first, _ := slices.BinarySearchFunc(l, subject, func(e entry, s string) int { return cmp.Compare(e.text.subject(), s) })
+	end := first
+	for end < len(l) && l[end].text.subject() == subject {
+		end++
+	}
+	return l[first:end]
+}
+
 // newest returns the last version of t's subject that is published, or 0.
 func (l list) newest(t Text) int {
-	e, _ := domain.First(l, func(e entry) bool { return e.published() && e.text.subject() == t.subject() })
+	e, _ := domain.First(l.ofSubject(t), entry.published)
 	return e.text.Version
 }
 
 // isNewest reports whether e is the published version of its subject that counts.
 func (l list) isNewest(e entry) bool {
-	i := slices.IndexFunc(l, func(x entry) bool { return x.counts() && x.text.subject() == e.text.subject() })
-	return i >= 0 && l[i].Signed.Text == e.Signed.Text
+	inForce, found := domain.First(l.ofSubject(e.text), entry.counts)
+	return found && inForce.Signed.Text == e.Signed.Text
 }
 
 // clashes reports whether officers have published another text as the same version.
 func (l list) clashes(e entry) bool {
-	return e.published() && e.text.Kind != Withdrawal && slices.ContainsFunc(l, func(x entry) bool {
-		return x.published() && x.text.subject() == e.text.subject() && x.text.Version == e.text.Version && x.Signed.Text != e.Signed.Text
+	return e.published() && e.text.Kind != Withdrawal && slices.ContainsFunc(l.ofSubject(e.text), func(x entry) bool {
+		return x.published() && x.text.Version == e.text.Version && x.Signed.Text != e.Signed.Text
 	})
 }
 

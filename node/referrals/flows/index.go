@@ -32,8 +32,9 @@ func NewIndex(l Ledger) *Index { return &Index{ledger: l, history: newHistory()}
 
 // history is what an Index has taken from the events up to one.
 type history struct {
-	event uint64
-	hash  ledger.Hash // of that event
+	event   uint64
+	hash    ledger.Hash // of that event
+	founded day         // that of the first event
 
 	open   map[ledger.ID]ledger.Handoff
 	routes []route
@@ -138,6 +139,9 @@ var countedActs = []ledger.Act{
 
 func (h *history) take(e ledger.Event) error {
 	h.event, h.hash = e.N, e.Hash
+	if e.N == 1 {
+		h.founded = dayOf(e.Time.Time())
+	}
 	if e.Subject.Kind != ledger.OfHandoff {
 		return nil
 	}

@@ -40,6 +40,7 @@ type Summary struct {
 	By      string     `json:"by" enum:"week,month"`
 	From    domain.Day `json:"from"`
 	Until   domain.Day `json:"until" doc:"The last day of the last period"`
+	Founded domain.Day `json:"founded" doc:"The first day of the federation. Periods before it are left out"`
 	IsExact bool       `json:"exact" doc:"Otherwise each count is a band of five, and routes and reasons with fewer than five are left out"`
 	Open    band.Range `json:"open" doc:"Handoffs that are open now"`
 	Total   Figures    `json:"total"`
@@ -140,8 +141,12 @@ func (q Query) wants(kind ledger.HandoffKind) bool { return q.Kind == "" || q.Ki
 func (h *history) summarize(q Query, p precision) Summary {
 	bounds := q.bounds()
 	sum := Summary{By: q.By, From: bounds[0].text(), Until: (bounds[q.Periods] - 1).text(), IsExact: p.isExact}
+	sum.Founded, sum.Periods = h.founded.text(), []Period{}
 	all := counts{routes: make([]tally, len(h.routes)), reasons: map[reasonKey]int{}}
 	for i, first := range bounds[:q.Periods] {
+		if bounds[i+1] <= h.founded { // a zero would say that nobody was transferred then
+			continue
+		}
 		var period tally
 		for d := first; d < bounds[i+1]; d++ {
 			for _, s := range h.days[d] {
@@ -152,6 +157,9 @@ func (h *history) summarize(q Query, p precision) Summary {
 			}
 		}
 		sum.Periods = append(sum.Periods, Period{first.text(), p.figures(period)})
+	}
+	if len(sum.Periods) > 0 {
+		sum.From = sum.Periods[0].From
 	}
 	open := 0
 	for _, handoff := range h.open {

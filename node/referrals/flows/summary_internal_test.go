@@ -58,6 +58,17 @@ func TestAStepCountsInTheWeekInWhichItWasTaken(t *testing.T) {
 	}
 }
 
+func TestWeeksBeforeTheFederationAreLeftOut(t *testing.T) {
+	h := newHistory()
+	if err := h.take(ledger.Event{N: 1, Time: ledger.At(time.Date(2027, 1, 3, 23, 30, 0, 0, westernZone))}); err != nil {
+		t.Fatal(err)
+	}
+	sum := h.summarize(Query{By: ByWeek, Until: "2027-01-10", Periods: UsualPeriods}, precision{isExact: true})
+	if len(sum.Periods) != 2 || sum.From != "2026-12-28" {
+		t.Errorf("%d weeks from %s, want the two from 2026-12-28", len(sum.Periods), sum.From)
+	}
+}
+
 func TestMonthsBeginOnTheFirstWhateverTheLastDayIs(t *testing.T) {
 	var got []domain.Day
 	for _, d := range (Query{By: ByMonth, Until: "2027-03-31", Periods: 3}).bounds() {

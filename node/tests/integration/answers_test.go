@@ -58,6 +58,10 @@ func testOnlyAnswersThatHeadsAgreedToAreAddedUp(t *testing.T) {
 	mgl.Start()
 	mgl.WaitLevel()
 	expect("GWA undecided, MGL undecided, SRK answered, 10 to 14")
+	c.WaitFor("the head's task to agree again", func() bool {
+		tasks, err := mgl.As("head").ListErrands(t.Context(), client.ListErrandsQuery{Kind: answers.ToAgreeAgain})
+		return err == nil && len(tasks.Items) == 1
+	})
 
 	srk.Agree(answers.InCareID)
 	id = answers.InCareID

@@ -16,19 +16,50 @@ import (
 	"serasi/node/server/bench/simyear/truth"
 )
 
-// valueOf has the attributes of a question that the generator knows of each person.
-var valueOf = map[string]func(*truth.Person) string{
-	"sex": func(p *truth.Person) string { return cmp.Or(p.Sex, "-") },
-	"province": func(p *truth.Person) string {
-		province, _, _ := strings.Cut(p.Regency.Code, ".")
-		return cmp.Or(province, "-")
-	},
-	"cluster": func(p *truth.Person) string {
-		if p.Category == truth.ConfidentialCategory {
-			return report.SecretGroup
+// A counted is a person as one balai counts them: their values of each attribute. Only services can be several.
+type counted map[string][]string
+
+func describeCounted(episodes []*truth.Episode, months truth.Period) counted {
+	p := episodes[0].Person
+	province, _, _ := strings.Cut(p.Regency.Code, ".")
+	group := cmp.Or(p.Cluster, report.OtherGroup)
+	if p.Category == truth.ConfidentialCategory {
+		group = report.SecretGroup
+	}
+	return counted{
+		"sex": {cmp.Or(p.Sex, "-")}, "province": {cmp.Or(province, "-")}, "cluster": {group},
+		"age-group": {ageGroupIn(episodes, months)}, "service": servicesIn(episodes, months),
+	}
+}
+
+// ageGroupIn takes the age as a report does: at its end, or else at its beginning, or else on leaving.
+func ageGroupIn(episodes []*truth.Episode, months truth.Period) string {
+	first, last := episodes[0], episodes[len(episodes)-1]
+	day := min(last.Left, months.Last)
+	if last.Left < months.Last && first.Admitted < months.First {
+		day = months.First
+	}
+	switch age := first.Person.AgeOn(day); {
+	case age < 18:
+		return "anak"
+	case age < 60:
+		return "dewasa"
+	}
+	return "lansia"
+}
+
+func servicesIn(episodes []*truth.Episode, months truth.Period) (kinds []string) {
+	for _, e := range episodes {
+		for _, event := range e.Events {
+			if event.Kind == truth.Service && months.Has(event.Day) {
+				kinds = append(kinds, event.Component)
+			}
 		}
-		return cmp.Or(p.Cluster, report.OtherGroup)
-	},
+	}
+	if kinds == nil {
+		return []string{"-"}
+	}
+	return kinds
 }
 
 // A drawnQuestion counts the people who were served in some months.
@@ -43,11 +74,12 @@ func (r *run) drawQuestion(random *rand.Rand) drawnQuestion {
 	last := first + random.IntN(12-first)
 	q := drawnQuestion{only: map[string]string{}}
 	q.months = truth.Period{First: wholeYear.First.Month(first).First, Last: wholeYear.First.Month(last).Last}
-	names := []string{"sex", "province", "cluster"}
+	names := []string{"sex", "province", "cluster", "age-group", "service"}
 	random.Shuffle(len(names), func(i, j int) { names[i], names[j] = names[j], names[i] })
 	q.by = names[:random.IntN(3)]
 	if random.IntN(2) == 0 {
-		q.only[names[2]] = valueOf[names[2]](r.year.People[random.IntN(len(r.year.People))])
+		somebody := r.year.People[random.IntN(len(r.year.People))]
+		q.only[names[2]] = describeCounted(somebody.Episodes, q.months)[names[2]][0]
 	}
 	return q
 }
@@ -61,16 +93,21 @@ func (q drawnQuestion) filter() string {
 	return values.Encode()
 }
 
-// peopleOf returns those whom a balai counts. Somebody who was transferred within the months counts at the destination.
-func (q drawnQuestion) peopleOf(b *truth.Balai) (people []*truth.Person) {
+// peopleOf returns those whom a balai counts. Somebody who was transferred within the months counts at the destination,
+// but in a question about services at each balai that served them.
+func (q drawnQuestion) peopleOf(b *truth.Balai) (people []counted) {
+	served := map[*truth.Person][]*truth.Episode{}
 	for _, e := range b.Episodes {
-		if e.Person.Erased != 0 || !(stay{Episode: e}).servedIn(q.months) {
-			continue
+		if e.Person.Erased == 0 && (stay{Episode: e}).servedIn(q.months) {
+			served[e.Person] = append(served[e.Person], e)
 		}
-		people = slices.DeleteFunc(people, func(p *truth.Person) bool { return p == e.Person })
-		wasHandedOver := e.Exit == truth.Transferred && !e.OnPaper && e.Left <= q.months.Last
-		if !wasHandedOver {
-			people = append(people, e.Person)
+	}
+	isAboutServices := slices.Contains(q.by, "service") || q.only["service"] != ""
+	for _, episodes := range served {
+		last := episodes[len(episodes)-1]
+		wasHandedOver := last.Exit == truth.Transferred && !last.OnPaper && last.Left <= q.months.Last
+		if isAboutServices || !wasHandedOver {
+			people = append(people, describeCounted(episodes, q.months))
 		}
 	}
 	for name, value := range q.only {
@@ -79,8 +116,8 @@ func (q drawnQuestion) peopleOf(b *truth.Balai) (people []*truth.Person) {
 	return people
 }
 
-func having(people []*truth.Person, name, value string) []*truth.Person {
-	return slices.DeleteFunc(slices.Clone(people), func(p *truth.Person) bool { return valueOf[name](p) != value })
+func having(people []counted, name, value string) []counted {
+	return slices.DeleteFunc(slices.Clone(people), func(p counted) bool { return !slices.Contains(p[name], value) })
 }
 
 // checkAnswers asks all balai drawn questions, and compares each range of each sum with the generator's people.
@@ -100,7 +137,7 @@ func (r *run) checkAnswers(seed uint64) {
 func (r *run) checkAnswer(q drawnQuestion) {
 	asker := r.cluster.Of(r.year.Balai[0].Code)
 	id := asker.Ask("Uji", q.filter(), "once")
-	var people []*truth.Person
+	var people []counted
 	for _, b := range r.year.Balai {
 		r.cluster.Of(b.Code).Agree(id)
 		people = append(people, q.peopleOf(b)...)
@@ -112,7 +149,7 @@ func (r *run) checkAnswer(q drawnQuestion) {
 		r.must(err)
 		return result.Answered == len(r.year.Balai)
 	})
-	compare := func(group string, shown client.CountRange, truly []*truth.Person) {
+	compare := func(group string, shown client.CountRange, truly []counted) {
 		if !band.Range(shown).Has(len(truly)) {
 			r.Errorf("%s, %s: shows %v, truly %d", q.filter(), group, shown, len(truly))
 		}

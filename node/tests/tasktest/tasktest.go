@@ -13,6 +13,7 @@ import (
 	"serasi/node/cases/familytracing"
 	"serasi/node/cases/restorereview"
 	"serasi/node/domain/todo"
+	"serasi/node/office/answers"
 	"serasi/node/office/frontdesk"
 	"serasi/node/office/importexport"
 	"serasi/node/office/publicrequest"
@@ -27,6 +28,7 @@ import (
 // Providers returns the tasks of all features. Cases may be nil if no referral of a partner and no entry of a phone is stored.
 func Providers(cases *caseload.Cases) []todo.Provider {
 	return []todo.Provider{
+		answers.Tasks(),
 		datarights.Tasks(),
 		directory.Tasks(),
 		familytracing.Tasks(),

@@ -135,9 +135,11 @@ func (v *pageRequest) periodsUntil(day domain.Day, isSingle bool) string {
 	return paths.WithQuery(paths.Flows, query)
 }
 
-func (v *pageRequest) otherPeriods(sum flows.Summary) []ui.NavItem {
-	dayBefore := domain.DayOf(sum.From.In(time.UTC).AddDate(0, 0, -1))
-	links := []ui.NavItem{{Href: v.periodsUntil(dayBefore, false), Label: v.T("flows.earlier")}}
+func (v *pageRequest) otherPeriods(sum flows.Summary) (links []ui.NavItem) {
+	if sum.From > sum.Founded {
+		dayBefore := domain.DayOf(sum.From.In(time.UTC).AddDate(0, 0, -1))
+		links = append(links, ui.NavItem{Href: v.periodsUntil(dayBefore, false), Label: v.T("flows.earlier")})
+	}
 	if v.Query(untilField) != "" {
 		links = append(links, ui.NavItem{Href: v.periodsUntil("", false), Label: v.T("flows.latest")})
 	}
