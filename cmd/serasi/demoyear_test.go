@@ -26,6 +26,18 @@ func TestTheDemoWithAYearOfHistory(t *testing.T) {
 			t.Errorf("%s: %d people, signed: %t", m.Month, m.Closing, m.Signed != nil)
 		}
 	}
+	moved, err := head.GetFlows(t.Context(), client.GetFlowsQuery{By: "month"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(moved.Periods) != 12 {
+		t.Errorf("the referrals of all balai have %d months", len(moved.Periods))
+	}
+	for _, month := range moved.Periods[1:] { // the first may have only a few days
+		if month.Offered.Low == 0 {
+			t.Errorf("nobody was offered in the month from %s", month.From)
+		}
+	}
 	stop()
 
 	var again screen

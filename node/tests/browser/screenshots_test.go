@@ -39,6 +39,7 @@ func TestScreenshots(t *testing.T) {
 		{"03-kasus.en", "kepala", "/kasus", "", 1280, "light"},
 		{"06-rujukan.en", "kepala", "/", "Answer the referral", 1280, "light"},
 		{"10-pantau.en", "admin", "/pantau", "", 1280, "light"},
+		{"11-arus.en", "kepala", "/arus?per=month", "", 1280, "light"},
 	} {
 		p := open(t, anyBalai)
 		if filepath.Ext(s.name) == ".en" {

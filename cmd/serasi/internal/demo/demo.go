@@ -49,8 +49,10 @@ type Cluster struct {
 	slowAfter  time.Duration             // when a read is repeated and a wait is reported; 0: they fail
 	State      *State
 
-	progress    atomic.Pointer[progress] // for the start page
-	pastPercent atomic.Int32             // of the first balai's past that is entered
+	progress         atomic.Pointer[progress] // for the start page
+	pastPercent      atomic.Int32             // of the first balai's past that is entered
+	transfersPercent atomic.Int32             // of the year of transfers that is played
+	sharedNow        time.Time                // on the clock of the small balai, during that year
 
 	mu        sync.Mutex // guards children
 	Processes map[string]*Process
@@ -97,8 +99,8 @@ func (a Commands) DemoCommand() *cobra.Command {
 	f.BoolVar(&w.Keep, "keep", false, a.T("dengan --once: tetap hidup sesudahnya", "with --once: stay up afterwards"))
 	f.BoolVar(&w.Again, "again", false, a.T("ulangi rujukan yang dimainkan demo sendiri, dengan kasus baru",
 		"repeat the transfers that the demo plays itself, with new cases"))
-	f.BoolVar(&w.Year, "year", false, a.T("di folder baru: Surakarta mendapat sekitar 600 orang dan riwayat satu tahun",
-		"in a new folder: give Surakarta about 600 people and a year of history"))
+	f.BoolVar(&w.Year, "year", false, a.T("di folder baru: setahun rujukan, dan sekitar 600 orang di Surakarta",
+		"in a new folder: a year of transfers, and about 600 people at Surakarta"))
 	return cmd
 }
 

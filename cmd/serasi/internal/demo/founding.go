@@ -33,8 +33,13 @@ func (d *Cluster) firstStart(ctx context.Context) (err error) {
 		err = errors.Join(err, keepErr)
 	}()
 	host, big := d.Node(founder), d.State.Nodes[0]
-	if err := d.foundAt(ctx, host, officers); err != nil {
-		return fmt.Errorf("%s: %w", host.Code, err)
+	if d.withYear {
+		err = d.playYearOfTransfers(ctx, officers)
+	} else {
+		err = d.foundAt(ctx, host, officers)
+	}
+	if err != nil {
+		return err
 	}
 	big.clock = d.clockOf(big.Code)
 	if err := moveClock(big.clock, d.foundingOffset()); err != nil {
@@ -86,6 +91,7 @@ func (d *Cluster) foundAt(ctx context.Context, n *Node, officers []officer.Key) 
 	if err != nil {
 		return err
 	}
+	cfg.Clock = n.clock
 	charter := member.Founding{Code: n.Code, Zone: n.Zone, K: 2, Seats: 5}
 	for _, o := range officers {
 		charter.Officers = append(charter.Officers, o.Public())
@@ -206,16 +212,10 @@ func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []off
 	}
 	open := func(code string) error {
 		n := d.Node(code)
-		if n != host {
-			if err := d.Admit(ctx, host, n, officers); err != nil {
+		if !d.withYear { // else it has been a member for a year
+			if err := d.admitWithStaff(ctx, host, n, officers); err != nil {
 				return fmt.Errorf("%s: %w", code, err)
 			}
-		}
-		if err := d.backUpEarly(ctx, n); err != nil {
-			return fmt.Errorf("%s: %w", code, err)
-		}
-		if err := d.CreateAllAccounts(ctx, n); err != nil {
-			return err
 		}
 		if err := d.furnish(ctx, n); err != nil {
 			return err
@@ -236,6 +236,20 @@ func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []off
 		return err
 	}
 	return open(behindRouter)
+}
+
+func (d *Cluster) admitWithStaff(ctx context.Context, host, n *Node, officers []officer.Key) error {
+	if n != host {
+		if err := d.Admit(ctx, host, n, officers); err != nil {
+			return err
+		}
+	}
+	if n.clock == "" { // a node that lives in the past would make a backup at each leap of its clock
+		if err := d.backUpEarly(ctx, n); err != nil {
+			return err
+		}
+	}
+	return d.CreateAllAccounts(ctx, n)
 }
 
 // awaitEachOther waits until balai can hand over, and each has the others in its directory.

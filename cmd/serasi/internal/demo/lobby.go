@@ -158,7 +158,7 @@ func (l *lobby) show(w http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		err = page.Funcs(l.helpers(ctx)).Execute(&body, map[string]any{
 			"Now": now, "Map": template.HTML(drawing.String()), "AllOpen": p.Reached >= fiveBalai, "IsOutdated": p.IsOutdated,
-			"IsReady": p.Reached == checked, "Percent": p.percent(int(l.pastPercent.Load())), "Doing": p.doing(),
+			"IsReady": p.Reached == checked, "Percent": l.percent(p), "Doing": p.doing(),
 			"Balai": p.Balai, "Roles": roles, "Professions": professions, "Tours": tours,
 			"IsWaiting": slices.ContainsFunc(tours, shownTour.isWaiting), "StartTab": ui.DemoStartTab,
 			"Password": l.State.Password, "Code": p.HomeCode, "Partner": PartnerLogin, "Folder": l.typed,

@@ -41,14 +41,17 @@ func (d *Cluster) reach(m milestone, relayed ...client.Member) {
 }
 
 // percent weighs the steps roughly by their time. The past takes longest.
-func (p *progress) percent(past int) int {
-	return map[milestone]int{begun: past * 7 / 10, twoBalai: 10 + past*7/10, fiveBalai: 90, checked: 100}[p.Reached]
+func (d *Cluster) percent(p *progress) int {
+	past := int(d.pastPercent.Load())
+	rest := map[milestone]int{begun: past * 7 / 10, twoBalai: 10 + past*7/10, fiveBalai: 90, checked: 100}[p.Reached]
+	played := int(d.transfersPercent.Load()) * transfersShare / 100
+	return played + rest*(100-played)/100
 }
 
 // doing says in Indonesian and English what the demo is at.
 func (p *progress) doing() [2]string {
 	return map[milestone][2]string{
-		begun: {"Server pertama sedang dinyalakan.", "The first servers are starting."},
+		begun: {"Server pertama sedang disiapkan.", "The first servers are being set up."},
 		twoBalai: {
 			"Magelang dan Gowa siap. Riwayat Surakarta sedang diisi.",
 			"Magelang and Gowa are ready. Surakarta's history is being entered.",
@@ -77,7 +80,7 @@ func (d *Cluster) reportProgress(ctx context.Context) (stop func()) {
 			}
 			reported, reportedAt = p.Reached, time.Now()
 			doing := p.doing()
-			d.Tell("  %3d%%  %s", p.percent(int(d.pastPercent.Load())), d.T(doing[0], doing[1]))
+			d.Tell("  %3d%%  %s", d.percent(p), d.T(doing[0], doing[1]))
 		}
 	})
 	return func() {

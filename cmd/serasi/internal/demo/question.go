@@ -11,12 +11,14 @@ import (
 	"serasi/node/office/circular"
 )
 
+const askedTitle = "PM dalam layanan menurut usia dan jenis kelamin"
+
 // askAllBalai has the officers sign a weekly question, and each head but the last agree to it and to the built-in one.
 // The last head is left to the visitor, and shows that a missing answer is no zero.
 func (d *Cluster) askAllBalai(ctx context.Context, officers []officer.Key) error {
 	first := d.State.Nodes[0].Code
 	paper, err := d.As(first, Head).ProposeQuestion(ctx, client.NewQuestion{
-		Title: "PM dalam layanan menurut usia dan jenis kelamin", Filter: "by=age-group&by=sex", Repeat: "week",
+		Title: askedTitle, Filter: "by=age-group&by=sex", Repeat: "week",
 	})
 	if err != nil {
 		return err

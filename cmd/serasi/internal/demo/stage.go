@@ -300,12 +300,3 @@ func (s *stage) record(zone, place, handedBy, receivedBy, condition, belongings,
 		"notes":      notes,
 	}}
 }
-
-// reachStage moves a case by hand where its work has not: a node of an earlier release waits for that.
-func (s *stage) reachStage(balai, id string, stage int) {
-	o, err := s.As(balai, Worker).GetCase(s.ctx, id)
-	for at := int(o.Case.Stage); err == nil && at < stage; at++ {
-		err = moveStage(s.ctx, s.writer(balai, Worker), id, client.MoveStageInput{Stage: at + 1})
-	}
-	s.fail(err)
-}

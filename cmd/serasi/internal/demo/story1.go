@@ -25,13 +25,10 @@ var story1 = []func(*stage){
 			s.note("MGL", id, n)
 		}
 		s.consent("MGL", child1, "processing")
-		s.reachStage("MGL", id, 3)
 		s.say("MGL", Worker, "asesmen cepat dan kesepakatan dengan wali", "rapid assessment and agreement with the guardian")
 	},
 	func(s *stage) { // comprehensive assessment, with the team
-		id := s.r.Cases[child1]
-		s.assess("MGL", child1, id)
-		s.reachStage("MGL", id, 4)
+		s.assess("MGL", child1, s.r.Cases[child1])
 		s.listMedicine()
 		s.say("MGL", Worker, "asesmen komprehensif bersama psikolog dan perawat; kasus maju sendiri ke tahap 4", "comprehensive assessment with psychologist and nurse; the case reaches stage 4 by itself")
 	},

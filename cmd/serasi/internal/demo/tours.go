@@ -6,7 +6,7 @@ import (
 )
 
 // toursVersion rises when the stories need people or settings that earlier folders lack.
-const toursVersion = 2
+const toursVersion = 3
 
 // stayAsIs stands for the login of a step that only opens a page, and so works while the server is off.
 const stayAsIs = "="
@@ -363,5 +363,19 @@ var countrySteps = []tourStep{
 	}, Do: [2]string{
 		"Balai yang laporannya belum ada atau belum cocok tercantum di bawah ‹{national.gaps}›.",
 		"The balai whose reports are missing or do not add up are listed under ‹{national.gaps}›.",
+	}},
+	{As: "SRK " + MinistryLogin + " /tanya-balai", Who: [2]string{"Baca jawaban semua balai", "Read the answers of all balai"}, Story: [2]string{
+		"Kementerian juga dapat bertanya. Tiap balai menjawab dalam rentang lima orang, jika kepalanya setuju.",
+		"The ministry can also ask. Each balai answers in bands of five people, if its head agrees.",
+	}, Do: [2]string{
+		"Buka [" + askedTitle + "]. Bekasi ‹{answers.balai.undecided}›, jadi tidak ikut dijumlah.",
+		"Open [" + askedTitle + "] (people in care by age and sex). Bekasi is under ‹{answers.balai.undecided}›, so it is not in the sum.",
+	}},
+	{As: "GWA kepala /arus", Who: [2]string{"Lihat rujukan semua balai", "See the referrals of all balai"}, Story: [2]string{
+		"Setiap server menampilkan semua rujukan antarbalai, tanpa nama.",
+		"Every server shows all referrals between balai, without a name.",
+	}, Do: [2]string{
+		"Tekan {flows.by.month}. Peta dan tabel ‹{flows.routes}› menunjukkan ke mana PM pindah.",
+		"Press {flows.by.month}. The map and the table ‹{flows.routes}› show where people have moved.",
 	}},
 }

@@ -69,22 +69,22 @@ func (d *Cluster) beginYear(ctx context.Context) (y *pastYear, err error) {
 
 // renewCredentials replaces the tokens, which last only a year.
 func (y *pastYear) renewCredentials(ctx context.Context) error {
-	if err := poll.InParallel(Accounts, func(a Account) error { return y.enrol(ctx, y.node, a.role, y.userOf(a.role)) }); err != nil {
+	if err := poll.InParallel(Accounts, func(a Account) error { return y.enrol(ctx, y.node, a.role, y.userAt(y.node, a.role)) }); err != nil {
 		return err
 	}
 	return y.signInWorkers(ctx)
 }
 
-func (y *pastYear) userOf(role string) string {
-	y.mu.Lock()
-	defer y.mu.Unlock()
-	return y.node.Users[role]
+func (d *Cluster) userAt(n *Node, role string) string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return n.Users[role]
 }
 
 func loginOf(name string) string { return strings.ToLower(strings.Fields(name)[0]) }
 
 func (y *pastYear) hireWorkers(ctx context.Context) (simyear.Office, error) {
-	first := simyear.Account{ID: y.userOf(Worker), Login: Worker, Name: staffNames[y.node.Code]["peksos"]}
+	first := simyear.Account{ID: y.userAt(y.node, Worker), Login: Worker, Name: staffNames[y.node.Code]["peksos"]}
 	office := simyear.Office{As: y.clientOf, Head: Head, Supervisor: "supervisor", Workers: []simyear.Account{first}}
 	for _, name := range yearWorkers {
 		in := client.NewUser{Login: loginOf(name), Name: name, Roles: []string{Worker}, Unit: "rehabilitasi", Password: y.State.Password}
