@@ -26,10 +26,8 @@ const (
 	wayCarries
 	wayNoCases
 	wayTakesPassed // it knows go-betweens
-	wayReadsRecords
+	_              // releases up to 1.1 set this bit and the last two, so they cannot get a new meaning
 	wayPartTime
-	wayKeepsHolders
-	wayFollowsTakingBack
 )
 
 // The flags of the byte that follows the relays. Releases before 1.0 neither write nor read it.
@@ -48,12 +46,8 @@ type Reachability struct {
 
 	PartTime bool // it is switched off regularly
 
-	// Every release from 1.0 on states these four abilities. Release 1.0 holds entries back from a member that lacks one.
-	// Later releases read only FollowsReturns, by which they recognise 1.0 and later.
-	ReadsRecords      bool // it takes the record of a case first, and fetches the documents singly
-	KeepsHolders      bool // in a merger it takes over joined records, and the list of who got a person's data
-	FollowsTakingBack bool // it follows a departure or an arrival that is taken back, and takes late entries with their protection
-	FollowsReturns    bool // it follows a return during an open transfer, and goes on caring after a cancellation
+	// FollowsReturns is stated by every release from 1.0 on. Release 1.1 sends no case to a member without it.
+	FollowsReturns bool
 
 	// RenewsLease says that it freezes its transferred cases 14 days after its own last command in the ledger.
 	// Releases up to 1.1 count from the last event that they have received, which may be much later.
@@ -70,17 +64,8 @@ func (r Reachability) encode() []byte {
 			b[1] |= 1 << bit
 		}
 	}
-	if r.ReadsRecords {
-		b[1] |= wayReadsRecords
-	}
 	if r.PartTime {
 		b[1] |= wayPartTime
-	}
-	if r.KeepsHolders {
-		b[1] |= wayKeepsHolders
-	}
-	if r.FollowsTakingBack {
-		b[1] |= wayFollowsTakingBack
 	}
 	for _, code := range r.Relays {
 		b = append(append(b, byte(len(code))), code...)
@@ -107,10 +92,7 @@ func ParseWay(b []byte) (Reachability, error) {
 	r := link.Decoder{Rest: b}
 	version, flags, n := r.Byte(), r.Byte(), r.Byte()
 	w := Reachability{Closed: flags&wayClosed != 0, Carries: flags&wayCarries != 0, NoCases: flags&wayNoCases != 0}
-	w.ReadsRecords = flags&wayReadsRecords != 0
 	w.PartTime = flags&wayPartTime != 0
-	w.KeepsHolders = flags&wayKeepsHolders != 0
-	w.FollowsTakingBack = flags&wayFollowsTakingBack != 0
 	for range min(n, maxWayRelays) {
 		w.Relays = append(w.Relays, r.Short())
 	}

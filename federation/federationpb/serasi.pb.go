@@ -907,9 +907,7 @@ const file_serasi_proto_rawDesc = "" +
 	"\x06Status\x12M\n" +
 	"\x04Ping\x12!.serasi.federation.v1.PingRequest\x1a\".serasi.federation.v1.PingResponse2[\n" +
 	"\aCourier\x12P\n" +
-	"\aDeliver\x12!.serasi.federation.v1.TellRequest\x1a\".serasi.federation.v1.TellResponse2Z\n" +
-	"\tInquiries\x12M\n" +
-	"\x04Tell\x12!.serasi.federation.v1.TellRequest\x1a\".serasi.federation.v1.TellResponse2N\n" +
+	"\aDeliver\x12!.serasi.federation.v1.TellRequest\x1a\".serasi.federation.v1.TellResponse2N\n" +
 	"\x06Keeper\x12D\n" +
 	"\x04Keep\x12\x1d.serasi.federation.v1.Payload\x1a\x1d.serasi.federation.v1.Payload2Q\n" +
 	"\x05Relay\x12H\n" +
@@ -965,30 +963,28 @@ var file_serasi_proto_depIdxs = []int32{
 	8,  // 4: serasi.federation.v1.Packets.Fetch:input_type -> serasi.federation.v1.PacketRequest
 	13, // 5: serasi.federation.v1.Status.Ping:input_type -> serasi.federation.v1.PingRequest
 	11, // 6: serasi.federation.v1.Courier.Deliver:input_type -> serasi.federation.v1.TellRequest
-	11, // 7: serasi.federation.v1.Inquiries.Tell:input_type -> serasi.federation.v1.TellRequest
-	1,  // 8: serasi.federation.v1.Keeper.Keep:input_type -> serasi.federation.v1.Payload
-	1,  // 9: serasi.federation.v1.Relay.Call:input_type -> serasi.federation.v1.Payload
-	0,  // 10: serasi.federation.v1.Custody.Witness:input_type -> serasi.federation.v1.NamedRequest
-	0,  // 11: serasi.federation.v1.Tracing.Evaluation:input_type -> serasi.federation.v1.NamedRequest
-	0,  // 12: serasi.federation.v1.Months.Fetch:input_type -> serasi.federation.v1.NamedRequest
-	0,  // 13: serasi.federation.v1.Circulars.Fetch:input_type -> serasi.federation.v1.NamedRequest
-	0,  // 14: serasi.federation.v1.Releases.Fetch:input_type -> serasi.federation.v1.NamedRequest
-	3,  // 15: serasi.federation.v1.Ledger.Propose:output_type -> serasi.federation.v1.ProposeResponse
-	5,  // 16: serasi.federation.v1.Ledger.ReadIndex:output_type -> serasi.federation.v1.ReadIndexResponse
-	7,  // 17: serasi.federation.v1.Ledger.Fetch:output_type -> serasi.federation.v1.FetchResponse
-	9,  // 18: serasi.federation.v1.Packets.Fetch:output_type -> serasi.federation.v1.PacketPart
-	14, // 19: serasi.federation.v1.Status.Ping:output_type -> serasi.federation.v1.PingResponse
-	12, // 20: serasi.federation.v1.Courier.Deliver:output_type -> serasi.federation.v1.TellResponse
-	12, // 21: serasi.federation.v1.Inquiries.Tell:output_type -> serasi.federation.v1.TellResponse
-	1,  // 22: serasi.federation.v1.Keeper.Keep:output_type -> serasi.federation.v1.Payload
-	1,  // 23: serasi.federation.v1.Relay.Call:output_type -> serasi.federation.v1.Payload
-	9,  // 24: serasi.federation.v1.Custody.Witness:output_type -> serasi.federation.v1.PacketPart
-	9,  // 25: serasi.federation.v1.Tracing.Evaluation:output_type -> serasi.federation.v1.PacketPart
-	9,  // 26: serasi.federation.v1.Months.Fetch:output_type -> serasi.federation.v1.PacketPart
-	9,  // 27: serasi.federation.v1.Circulars.Fetch:output_type -> serasi.federation.v1.PacketPart
-	9,  // 28: serasi.federation.v1.Releases.Fetch:output_type -> serasi.federation.v1.PacketPart
-	15, // [15:29] is the sub-list for method output_type
-	1,  // [1:15] is the sub-list for method input_type
+	1,  // 7: serasi.federation.v1.Keeper.Keep:input_type -> serasi.federation.v1.Payload
+	1,  // 8: serasi.federation.v1.Relay.Call:input_type -> serasi.federation.v1.Payload
+	0,  // 9: serasi.federation.v1.Custody.Witness:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 10: serasi.federation.v1.Tracing.Evaluation:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 11: serasi.federation.v1.Months.Fetch:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 12: serasi.federation.v1.Circulars.Fetch:input_type -> serasi.federation.v1.NamedRequest
+	0,  // 13: serasi.federation.v1.Releases.Fetch:input_type -> serasi.federation.v1.NamedRequest
+	3,  // 14: serasi.federation.v1.Ledger.Propose:output_type -> serasi.federation.v1.ProposeResponse
+	5,  // 15: serasi.federation.v1.Ledger.ReadIndex:output_type -> serasi.federation.v1.ReadIndexResponse
+	7,  // 16: serasi.federation.v1.Ledger.Fetch:output_type -> serasi.federation.v1.FetchResponse
+	9,  // 17: serasi.federation.v1.Packets.Fetch:output_type -> serasi.federation.v1.PacketPart
+	14, // 18: serasi.federation.v1.Status.Ping:output_type -> serasi.federation.v1.PingResponse
+	12, // 19: serasi.federation.v1.Courier.Deliver:output_type -> serasi.federation.v1.TellResponse
+	1,  // 20: serasi.federation.v1.Keeper.Keep:output_type -> serasi.federation.v1.Payload
+	1,  // 21: serasi.federation.v1.Relay.Call:output_type -> serasi.federation.v1.Payload
+	9,  // 22: serasi.federation.v1.Custody.Witness:output_type -> serasi.federation.v1.PacketPart
+	9,  // 23: serasi.federation.v1.Tracing.Evaluation:output_type -> serasi.federation.v1.PacketPart
+	9,  // 24: serasi.federation.v1.Months.Fetch:output_type -> serasi.federation.v1.PacketPart
+	9,  // 25: serasi.federation.v1.Circulars.Fetch:output_type -> serasi.federation.v1.PacketPart
+	9,  // 26: serasi.federation.v1.Releases.Fetch:output_type -> serasi.federation.v1.PacketPart
+	14, // [14:27] is the sub-list for method output_type
+	1,  // [1:14] is the sub-list for method input_type
 	1,  // [1:1] is the sub-list for extension type_name
 	1,  // [1:1] is the sub-list for extension extendee
 	0,  // [0:1] is the sub-list for field type_name
@@ -1011,7 +1007,7 @@ func file_serasi_proto_init() {
 			NumEnums:      0,
 			NumMessages:   16,
 			NumExtensions: 0,
-			NumServices:   12,
+			NumServices:   11,
 		},
 		GoTypes:           file_serasi_proto_goTypes,
 		DependencyIndexes: file_serasi_proto_depIdxs,

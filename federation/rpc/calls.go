@@ -14,7 +14,6 @@ const (
 	KeeperKeep        Name = "Keeper/Keep"
 	PacketsFetch      Name = "Packets/Fetch"
 	CourierDeliver    Name = "Courier/Deliver"
-	InquiriesTell     Name = "Inquiries/Tell" // This node makes this call to deliver a message to another balai, but never serves it.
 	RelayCall         Name = "Relay/Call"
 	CustodyWitness    Name = "Custody/Witness"
 	TracingEvaluation Name = "Tracing/Evaluation"
@@ -60,7 +59,6 @@ var calls = map[Name]callPolicy{
 	// against the caller's rate limit, because answering it reads the whole ledger.
 	PacketsFetch:      {least: Current, maxRequest: kiB, maxAnswer: 1024 * miB, cost: kiB, essential: true},
 	CourierDeliver:    {least: Current, maxRequest: 260 * kiB, maxAnswer: kiB, cost: kiB, essential: true},
-	InquiriesTell:     {least: Current, maxRequest: 260 * kiB, maxAnswer: kiB, cost: kiB, essential: true},
 	RelayCall:         {least: Current, maxRequest: 128 * miB, maxAnswer: 8 * miB, cost: kiB / 4},
 	CustodyWitness:    {least: Current, maxRequest: kiB, maxAnswer: kiB, cost: 64 * kiB},
 	TracingEvaluation: {least: Current, maxRequest: kiB, maxAnswer: kiB, cost: kiB},

@@ -155,14 +155,9 @@ func testACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
 	}
 }
 
-// answeredCalls are the calls of the table that a node answers.
-func answeredCalls() []rpc.Name {
-	return slices.DeleteFunc(slices.Collect(maps.Keys(rpc.Table())), func(call rpc.Name) bool { return call == rpc.InquiriesTell })
-}
-
 func TestEveryCallChecksItsCaller(t *testing.T) {
 	t.Parallel()
-	every := answeredCalls()
+	every := slices.Collect(maps.Keys(rpc.Table()))
 	ofARestore := []rpc.Name{rpc.LedgerFetch, rpc.LedgerPropose, rpc.LedgerReadIndex, rpc.StatusPing, rpc.KeeperKeep}
 	asListed := func(*link.Peer) {}
 	for who, tt := range map[string]struct {
@@ -219,28 +214,6 @@ func testACallerWithoutAnIncarnationCannotAct(t *testing.T) {
 	}
 }
 
-func TestAMessageReachesAMemberThatLacksTheCourierCall(t *testing.T) {
-	virtual.Test(t, testAMessageReachesAMemberThatLacksTheCourierCall)
-}
-
-func testAMessageReachesAMemberThatLacksTheCourierCall(t *testing.T) {
-	nodes := start(t, "SOE", "ANT")
-	heard := make(chan string, 1)
-	hear := rpc.HandleCourier(func(_ context.Context, _ rpc.Caller, envelope []byte) error {
-		heard <- string(envelope)
-		return nil
-	})
-	nodes[0].serves.Handlers = []rpc.Handler{hear[0].Renamed(rpc.InquiriesTell)}
-	nodes[0].listen(t, "")
-	set(t, nodes[1], nodes)
-	if err := nodes[1].client.Tell(within(t), "SOE", []byte("withdrawal")); err != nil {
-		t.Fatal(err)
-	}
-	if got := <-heard; got != "withdrawal" {
-		t.Errorf("the member received %q, want the withdrawal", got)
-	}
-}
-
 func TestSizesAreLimitedByTheTable(t *testing.T) { virtual.Test(t, testSizesAreLimitedByTheTable) }
 
 func testSizesAreLimitedByTheTable(t *testing.T) {
@@ -268,7 +241,7 @@ func TestASpentBudgetStopsNoEssentialCall(t *testing.T) {
 func testASpentBudgetStopsNoEssentialCall(t *testing.T) {
 	o := newOffice(t)
 	c := o.client("now")
-	for _, call := range answeredCalls() {
+	for _, call := range slices.Collect(maps.Keys(rpc.Table())) {
 		metered := slices.Contains(byName, call) || call == rpc.RelayCall
 		for _, spent := range []bool{false, true} {
 			o.spent.Store(spent)

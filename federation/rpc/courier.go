@@ -2,7 +2,6 @@ package rpc
 
 import (
 	"context"
-	"errors"
 
 	"google.golang.org/protobuf/proto"
 
@@ -20,10 +19,5 @@ func HandleCourier(hear func(ctx context.Context, caller Caller, envelope []byte
 // Tell gives node an envelope of the courier. After an error nobody knows: tell it again.
 func (c *Client) Tell(ctx context.Context, node string, envelope []byte) error {
 	request := &federationpb.TellRequest{Message: envelope}
-	err := c.invoke(ctx, node, CourierDeliver, request, &federationpb.TellResponse{})
-	if errors.Is(err, errNoSuchCall) {
-		// Releases up to 0.3 know this call by another name. Withdrawals and erasures must reach them too.
-		return c.invoke(ctx, node, InquiriesTell, request, &federationpb.TellResponse{})
-	}
-	return err
+	return c.invoke(ctx, node, CourierDeliver, request, &federationpb.TellResponse{})
 }

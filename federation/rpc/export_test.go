@@ -77,9 +77,3 @@ func (c *Client) Send(ctx context.Context, node string, call Name, request proto
 
 // StateNoIncarnation makes c call as releases up to 0.3 do.
 func (c *Client) StateNoIncarnation() { c.incarnation = "" }
-
-// Renamed returns h as the handler of another call.
-func (h Handler) Renamed(call Name) Handler {
-	h.name = call
-	return h
-}

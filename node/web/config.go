@@ -128,9 +128,9 @@ type Sessions interface {
 
 // News tells what changed for somebody while a page is open.
 type News interface {
-	// Now returns how many handoffs wait for an answer, without waiting.
+	// Now returns how many transfers wait for an answer, without waiting.
 	Now(ctx context.Context, by domain.Actor) (Update, error)
-	// Watch returns how many handoffs wait for an answer, as soon as there is
+	// Watch returns how many transfers wait for an answer, as soon as there is
 	// something newer than after, or ctx ends.
 	Watch(ctx context.Context, by domain.Actor, after uint64) (Update, error)
 }

@@ -52,9 +52,6 @@ func (s *session) cases(ctx context.Context, program string) (string, error) {
 		return "", err
 	}
 	text := throughputTable("cases", "PostgreSQL", clients, rounds)
-	if len(rounds[0].ours) == len(clients) { // a release before 0.7 measures no REST
-		return text, nil
-	}
 	for i := range rounds {
 		rounds[i].ours = rounds[i].ours[len(clients):]
 	}

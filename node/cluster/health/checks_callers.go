@@ -43,7 +43,7 @@ var callerChecks = []check{
 					return observationIf(true, title, fmt.Sprintf("%s remembers a later state of this node", p.Code))
 				}
 			}
-			return observationIf(f.Group.reason() == participation.Reverted, title, "a former member remembers a later state of this node")
+			return observationIf(f.Group.Reason == participation.Reverted, title, "a former member remembers a later state of this node")
 		},
 	},
 	{

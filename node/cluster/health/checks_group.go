@@ -52,7 +52,7 @@ func eachPeer(find func(Facts, Peer) []observation) func(Facts, *History) []obse
 func needsUpgrade(p Peer) observation {
 	return observation{
 		title:    fmt.Sprintf("%s must upgrade before referrals go on", p.Code),
-		evidence: "it runs SERASI 0.9 or earlier, and gets no case files or entries",
+		evidence: "it runs SERASI 1.0 or earlier, and gets no case files or entries",
 		step:     "Phone its IT admin, and ask for an upgrade. That server does not show this warning.",
 		impact:   "Referrals to and from that balai wait.",
 		atOnce:   true,
@@ -284,7 +284,7 @@ var groupChecks = []check{
 			"Otherwise run serasi restore; its cases stay.",
 		command: "restore",
 		find: func(f Facts, _ *History) []observation {
-			return observationIf(f.Group.reason() == participation.Superseded, "The federation was recovered without this node",
+			return observationIf(f.Group.Reason == participation.Superseded, "The federation was recovered without this node",
 				fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},
@@ -306,7 +306,7 @@ var groupChecks = []check{
 		code:     "ledger.diverged",
 		severity: Grave,
 		known:    grouped,
-		impact:   "Shared cases cannot be edited here.",
+		impact:   "Cases that were ever transferred or offered cannot be edited here.",
 		step:     "Keep the data folder as it is, and do not rejoin: this history may be the right one. Tell the federation officers.",
 		command:  "support",
 		find: func(f Facts, _ *History) []observation {

@@ -8,28 +8,6 @@ import (
 	"serasi/replication/participation"
 )
 
-// An Abstention says why this node gives no vote. The values are those of package replication.
-type Abstention string
-
-// The abstentions that have a check of their own.
-const (
-	AbstainsNew          Abstention = "new"
-	AbstainsCopied       Abstention = "copied"
-	AbstainsDamaged      Abstention = "damaged"
-	AbstainsDamagedAgain Abstention = "damaged again"
-)
-
-// reason falls back on the older fields, which programs built on earlier releases fill.
-func (g Group) reason() participation.Reason {
-	switch {
-	case g.Reason != "":
-		return g.Reason
-	case g.Superseded:
-		return participation.Superseded
-	}
-	return participation.Reason(g.Abstains)
-}
-
 // reasonCodes are the released codes of the checks that report a reason for which a person may have to act.
 var reasonCodes = map[participation.Reason]string{
 	participation.Superseded:   "ledger.superseded",
@@ -61,7 +39,7 @@ var ledgerChecks = []check{
 		step: "Keep the data folder as it is. The node returns by itself once most voters answer: phone the silent balai. " +
 			"If they are lost, or no other node votes, run serasi restore.",
 		find: func(f Facts, _ *History) []observation {
-			return observationIf(f.Group.reason() == participation.Damaged, "The ledger's files are lost or damaged, so this node does not vote",
+			return observationIf(f.Group.Reason == participation.Damaged, "The ledger's files are lost or damaged, so this node does not vote",
 				fmt.Sprintf("it keeps its %d events until a majority without it has them", f.Group.Event))
 		},
 	},
@@ -70,7 +48,7 @@ var ledgerChecks = []check{
 		impact: onlyLocal, command: "restore",
 		step: "Have the disk checked or replaced, and tell the federation officers. Then run serasi restore.",
 		find: func(f Facts, _ *History) []observation {
-			return observationIf(f.Group.reason() == participation.DamagedAgain, "The ledger's files are damaged again",
+			return observationIf(f.Group.Reason == participation.DamagedAgain, "The ledger's files are damaged again",
 				"the node has already rejoined by itself within the last day")
 		},
 	},
@@ -87,7 +65,7 @@ var ledgerChecks = []check{
 		code: "ledger.copied", severity: Grave, after: 2 * time.Minute, causes: connectionFaults, known: grouped, call: true,
 		impact: onlyLocal, page: "/pantau", step: waitForVoters,
 		find: func(f Facts, _ *History) []observation {
-			return observationIf(f.Group.reason() == participation.Copied && f.Group.Leader == "",
+			return observationIf(f.Group.Reason == participation.Copied && f.Group.Leader == "",
 				"This data folder is a copy, so this node does not vote",
 				"it waits until the other voters have a leader, or until all of them answer")
 		},
@@ -108,7 +86,7 @@ var ledgerChecks = []check{
 		impact: "Restored cases stay on hold, and no balai can be invited.",
 		step:   "Found the ledger again, or bring an invitation if other balai have joined since the backup.",
 		find: func(f Facts, _ *History) []observation {
-			return observationIf(f.Group.reason() == participation.NewInstance && len(f.Peers) == 0,
+			return observationIf(f.Group.Reason == participation.NewInstance && len(f.Peers) == 0,
 				"This node has no ledger, and knows no other member",
 				"it was restored from a backup of a balai that was alone")
 		},
@@ -118,7 +96,7 @@ var ledgerChecks = []check{
 		causes: append([]string{"node.alone"}, connectionFaults...),
 		impact: onlyLocal, page: "/pantau", step: waitForVoters,
 		find: func(f Facts, _ *History) []observation {
-			isWaiting := f.Group.reason() == participation.NewInstance && f.Group.Leader == "" && f.Group.Halted == ""
+			isWaiting := f.Group.Reason == participation.NewInstance && f.Group.Leader == "" && f.Group.Halted == ""
 			return observationIf(isWaiting, "The voters have not taken this node in yet",
 				"after a restore or rejoin it has no vote, so a majority must answer without it")
 		},

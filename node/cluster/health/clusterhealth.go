@@ -68,7 +68,7 @@ type MemberHealth struct {
 	Closed    bool               `json:"closed,omitempty" doc:"Nobody can dial it"`
 	Relays    []domain.BalaiCode `json:"carriers,omitempty" doc:"Members that pass on its connections"`
 	Late      int                `json:"late,omitempty" doc:"Handoffs to it that are late"`
-	Waiting   int                `json:"waiting,omitempty" doc:"Open handoffs between all balai in which the next step is its own"`
+	Waiting   int                `json:"waiting,omitempty" doc:"Open referrals between all balai in which the next step is its own"`
 	Stated    time.Time          `json:"stated,omitzero" doc:"When it signed its figures, by its own clock"`
 	Vitals    *Vitals            `json:"vitals,omitempty" doc:"Absent if it says nothing of itself yet"`
 	Ready     *bool              `json:"ready,omitempty" doc:"Its whole readiness list holds; absent if that is not known"`

@@ -22,7 +22,7 @@ var (
 	balaiFinding       = ofBalai("finding", "1 for each check that reports a fault at a balai; 0, without a code, if none does.", "code", "severity")
 	balaiReady         = ofBalai("readiness", "1 if the whole readiness list of a balai holds, 0 if not; absent if that is not known.")
 	balaiEvent         = ofBalai("ledger_event", "Last event of the ledger that a balai is known to have.")
-	balaiLate          = ofBalai("handoffs_late", "Handoffs to a balai that are late by the ledger.")
+	balaiLate          = ofBalai("handoffs_late", "Referrals to a balai that are late by the ledger.")
 	balaiStated        = ofBalai("statement_age_seconds", "Age of a balai's signed health statement. Its figures are absent while the balai is not heard.")
 	balaiBackup        = ofBalai("backup_age_seconds", "Age of the newest backup of a balai; -1 if there is none.")
 	balaiProven        = ofBalai("backup_tested_age_seconds", "Time since a balai last restored a backup for a test; -1 if never.")
@@ -34,11 +34,11 @@ var (
 	balaiCertificate   = ofBalai("certificate_left_seconds", "Time until a balai's first certificate expires that somebody must renew; +Inf if there is none.")
 )
 
-var balaiWaiting = ofBalai("handoffs_waiting", "Open handoffs between all balai in which the next step is that balai's.")
+var balaiWaiting = ofBalai("handoffs_waiting", "Open referrals between all balai in which the next step is that balai's.")
 
 var (
-	allOpen   = declare("serasi_federation_handoffs_open", "Open handoffs between all balai, by kind and stage.", "kind", "stage")
-	allOldest = declare("serasi_federation_handoff_oldest_seconds", "Age of the oldest open handoff between any two balai; 0 if none is open.")
+	allOpen   = declare("serasi_federation_handoffs_open", "Open referrals between all balai, by kind and stage.", "kind", "stage")
+	allOldest = declare("serasi_federation_handoff_oldest_seconds", "Age of the oldest open referral between any two balai; 0 if none is open.")
 	allSteps  = declare("serasi_federation_handoff_steps_total", "Steps of all balai in the ledger, such as offer and receive.", "step")
 )
 

@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/replication/participation"
 )
 
 var noon = time.Date(2026, 11, 22, 5, 0, 0, 0, time.UTC)
@@ -97,14 +98,14 @@ var faulty = map[string]func(*health.Facts){
 	"ledger.halted":     func(f *health.Facts) { f.Group.Halted = "store: no" },
 	"ledger.replaced":   func(f *health.Facts) { f.Replaced, f.Group, f.Peers = true, nil, nil },
 	"budget.spent":      func(f *health.Facts) { f.Peers[0].Budget.Spent = true },
-	"ledger.superseded": func(f *health.Facts) { f.Group.Superseded = true; f.Group.Halted = "superseded" },
-	"ledger.damaged":    func(f *health.Facts) { f.Group.Abstains, f.Group.Halted = health.AbstainsDamaged, "damaged" },
-	"ledger.failing":    func(f *health.Facts) { f.Group.Abstains, f.Group.Halted = health.AbstainsDamagedAgain, "damaged" },
+	"ledger.superseded": func(f *health.Facts) { f.Group.Reason, f.Group.Halted = participation.Superseded, "superseded" },
+	"ledger.damaged":    func(f *health.Facts) { f.Group.Reason, f.Group.Halted = participation.Damaged, "damaged" },
+	"ledger.failing":    func(f *health.Facts) { f.Group.Reason, f.Group.Halted = participation.DamagedAgain, "damaged" },
 	"ledger.repaired":   func(f *health.Facts) { f.Group.Repaired = f.Now.Add(-time.Hour) },
-	"ledger.copied":     func(f *health.Facts) { f.Group.Abstains, f.Group.Leader = health.AbstainsCopied, "" },
+	"ledger.copied":     func(f *health.Facts) { f.Group.Reason, f.Group.Leader = participation.Copied, "" },
 	"ledger.outdated":   func(f *health.Facts) { f.Group.Ahead, f.Group.AheadEvent, f.Group.Leader = "LMP", 5000, "" },
-	"node.returning":    func(f *health.Facts) { f.Group.Abstains, f.Group.Leader = health.AbstainsNew, "" },
-	"node.alone":        func(f *health.Facts) { f.Group, f.Peers = &health.Group{Abstains: health.AbstainsNew}, nil },
+	"node.returning":    func(f *health.Facts) { f.Group.Reason, f.Group.Leader = participation.NewInstance, "" },
+	"node.alone":        func(f *health.Facts) { f.Group, f.Peers = &health.Group{Reason: participation.NewInstance}, nil },
 	"ledger.diverged":   func(f *health.Facts) { f.Group.Diverged = true },
 	"ledger.reverted":   func(f *health.Facts) { f.Peers[2].Forgot = true },
 	"peer.odd":          func(f *health.Facts) { f.Peers[2].Odd = true },

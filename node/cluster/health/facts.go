@@ -193,7 +193,6 @@ type Group struct {
 	Reason participation.Reason // why the node may not answer, vote, lead or propose
 
 	Halted     string // why the ledger is not followed any more
-	Superseded bool   // the federation was recovered without this node
 	Newer      bool   // a version above ours is in force
 	Diverged   bool   // most voters tell another history
 	Leader     domain.BalaiCode
@@ -222,8 +221,7 @@ type Group struct {
 	Ahead      domain.BalaiCode // the member whose events no candidate has, so that this node helps to elect nobody
 	AheadEvent uint64           // the last event that this member has shown
 
-	Abstains Abstention // like Superseded, it is read only if Reason is empty
-	Repaired time.Time  // when the node last rebuilt a damaged file of the ledger
+	Repaired time.Time // when the node last rebuilt a damaged file of the ledger
 }
 
 // Work is what waits between this node and others.

@@ -245,7 +245,7 @@ var (
 		"Bytes that this node passed on to and from a balai as a relay.", "balai")
 	relays   = declare("serasi_carriers", "Members that relay for this node; 0 if it is dialled, or nobody does.")
 	cases    = declare("serasi_cases", "Cases by state, apart from confidential ones.", "state")
-	handoffs = declare("serasi_handoffs_open", "Open handoffs of this balai, by box (in or out) and stage.", "box", "stage")
+	handoffs = declare("serasi_handoffs_open", "Open referrals of this balai, by box (in or out) and stage.", "box", "stage")
 	bytes    = declare("serasi_port_bytes_total", "Bytes on the port between balai.", "protocol", "direction")
 	refusals = declare("serasi_port_refused_total", "Handshakes that the port between balai has refused.", "reason")
 )

@@ -3,13 +3,13 @@ package peer
 import "serasi/node/domain"
 
 // Support says whether a member runs a release to which this node sends cases. Releases before 1.0 can show an entry
-// without its confidentiality, and they misread a return or a cancellation.
+// without its confidentiality, and they misread a return or a cancellation. Release 1.0 takes this one for such a release.
 type Support uint8
 
 // The answers. A member that is switched off keeps the one that it had.
 const (
-	Supported    Support = iota // it runs 1.0 or later
-	NeedsUpgrade                // it runs 0.9 or earlier
+	Supported    Support = iota // it runs 1.1 or later
+	NeedsUpgrade                // it runs 1.0 or earlier
 	NeverHeard                  // nothing here says which release it runs
 )
 
@@ -28,7 +28,7 @@ func (r SupportFunc) Of(member domain.BalaiCode) Support {
 func (r SupportFunc) Check(member domain.BalaiCode) error {
 	switch r.Of(member) {
 	case NeedsUpgrade:
-		return domain.Conflict.Because("%s runs SERASI 0.9 or earlier, and must upgrade before referrals go on; phone its IT admin", member)
+		return domain.Conflict.Because("%s runs SERASI 1.0 or earlier, and must upgrade before referrals go on; phone its IT admin", member)
 	case NeverHeard:
 		return domain.Unavailable.Because("this server has not heard from %s yet; this is sent once it knows which release runs there", member)
 	}

@@ -21,7 +21,7 @@ const (
 const (
 	CauseEntriesPending Cause = "entries-pending" // the sender's last entries have not come yet
 	CauseWithheld       Cause = "withheld"        // the sender may not send some entries, or waits for some itself
-	CauseOlderRelease   Cause = "older-release"   // the other end runs release 0.9 or earlier
+	CauseOlderRelease   Cause = "older-release"   // the other end runs release 1.0 or earlier
 )
 
 // A Copy says how current the file of an incoming transfer is. The zero value is for every other case.

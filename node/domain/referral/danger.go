@@ -23,7 +23,8 @@ func (t Told) Current() *Summary {
 	return &s
 }
 
-// InWords returns s as it travels. An older node drops Dangers, and shows a line before Health.
+// InWords returns s as it travels. FromWords, also that of release 1.1, removes a first line of Health that begins
+// like a warning. Without the added line, it would remove such a line that staff have typed.
 func (s Summary) InWords() Summary {
 	s.Journey = s.householdLine() + s.Journey
 	if len(s.Dangers) > 0 {

@@ -61,7 +61,7 @@ type Choice struct {
 }
 
 // ButNeedsUpgrade is the reason against a balai whose node is too old to be offered a case.
-const ButNeedsUpgrade = "it runs SERASI 0.9 or earlier, and must upgrade first"
+const ButNeedsUpgrade = "it runs SERASI 1.0 or earlier, and must upgrade first"
 
 func (c Choice) takesOffers() bool { return c.Connected && !c.NeedsUpgrade }
 

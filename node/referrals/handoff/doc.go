@@ -81,7 +81,7 @@
 // Each step that sends personal data checks the person's consent (package disclosure) at the moment of sending. Package protective
 // ends a handoff when the person withdraws consent, and tells the balai that had the case earlier when a case becomes confidential.
 //
-// No case data goes to a balai that runs version 0.9 or earlier, or whose version is unknown. Config.Releases
+// No case data goes to a balai that runs version 1.0 or earlier, or whose version is unknown. Config.Releases
 // decides that. The outbox asks it for the message of a step, OpenPacket for files, and Config.Courier for direct messages.
 //
 // The package does not know how rows are stored, what a case says, how the ledger is

@@ -36,7 +36,7 @@ import (
 //   - this node's copy of the ledger matches the events applied so far, and has caught up after a restore (else Unavailable)
 //   - this balai was not revoked, and has not left (else Conflict)
 //   - the other balai, or the one into which it has merged, is a member of the federation (else Invalid)
-//   - the other balai is not known to run version 0.9 or earlier (else Conflict)
+//   - the other balai is not known to run version 1.0 or earlier (else Conflict)
 //   - each case is at this node, and is not confidential to the user (else NotFound)
 //   - the user may offer each case, and no person has restricted the use of their data (else Forbidden)
 //   - each case has the person's consent for that balai, or another legal basis (else Invalid)

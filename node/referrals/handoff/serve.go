@@ -30,7 +30,7 @@ import (
 //   - The changes are the entries that were added to the case after it was exported. See package changes.
 //   - The confirmation tells the sender of documents how many of them have arrived. An arrival prompts it to ask for that.
 //
-// All parts but the last two are encrypted for the caller, and go only to a caller that is known to run release 1.0 or later.
+// All parts but the last two are encrypted for the caller, and go only to a caller that is known to run release 1.1 or later.
 // Any other caller gets Unavailable. size and digest (SHA-256) describe the encrypted bytes.
 //
 // The error is NotFound for every caller who may not have the requested data, so that guessing a name reveals nothing.
@@ -74,7 +74,7 @@ func (svc *Service) OpenPacket(
 
 // errUnsupportedCaller refuses a node whose software version is too old or unknown. Its kind is Unavailable because every version retries
 // after that, so the download continues by itself once the caller has been upgraded.
-var errUnsupportedCaller = domain.Unavailable.Because("case files go only to a server that is known to run SERASI 1.0 or later")
+var errUnsupportedCaller = domain.Unavailable.Because("case files go only to a server that is known to run SERASI 1.1 or later")
 
 // inMemory lets bytes in memory stand in for a file. It has nothing to close.
 type inMemory struct{ *bytes.Reader }

@@ -16,7 +16,7 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-const mustUpgrade = " runs SERASI 0.9 or earlier"
+const mustUpgrade = " runs SERASI 1.0 or earlier"
 
 // supportOf is what b knows of the release of a member.
 func (b *balai) supportOf(member domain.BalaiCode) peer.Support {
@@ -124,7 +124,7 @@ func TestNoPartOfAFileGoesToAnUnsupportedMember(t *testing.T) {
 		for _, part := range []string{thePacket, theCopy, document, theChanges + newID()} {
 			for _, support := range []peer.Support{peer.NeedsUpgrade, peer.NeverHeard} {
 				s.srk.isKnownAs(support)
-				s.mgl.asIs().refuses("part "+part, s.mgl.serve("SRK", s.h, part), domain.Unavailable, "1.0 or later")
+				s.mgl.asIs().refuses("part "+part, s.mgl.serve("SRK", s.h, part), domain.Unavailable, "1.1 or later")
 			}
 		}
 	})

@@ -13,7 +13,6 @@ import (
 	"serasi/node/referrals/handoff"
 	"serasi/replication"
 	"serasi/replication/ledger"
-	"serasi/replication/participation"
 )
 
 // AddFacts adds the node's part in the ledger, and what it knows of the others.
@@ -122,7 +121,6 @@ func groupFacts(st replication.Status, handoffs handoff.Status, now time.Time) *
 	g := &health.Group{
 		Reason:     st.Reason,
 		Halted:     st.Halted,
-		Superseded: st.Reason == participation.Superseded,
 		Newer:      st.Newer,
 		Diverged:   st.Diverge,
 		Leader:     domain.BalaiCode(st.Leader),
@@ -135,7 +133,6 @@ func groupFacts(st replication.Status, handoffs handoff.Status, now time.Time) *
 		Restoring:  handoffs.Restoring,
 		Foreign:    handoffs.Diverged,
 		Unanswered: st.Unanswered,
-		Abstains:   health.Abstention(st.Abstains),
 		Repaired:   st.Repaired,
 		Ahead:      domain.BalaiCode(st.Ahead),
 		AheadEvent: st.AheadEvent,

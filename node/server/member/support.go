@@ -44,12 +44,12 @@ func (rt *FederationRuntime) supportOf(code domain.BalaiCode) peer.Support {
 }
 
 // judgeRelease goes by the member's signed statement, which is stored and therefore known while the member is off.
-// The reported version counts only against a member. The first releases make no statement, and one that was installed
-// again over a later release leaves that release's statement standing.
+// The reported version counts only against a member. It is the only sign of release 1.0, whose statement is that of 1.1.
+// An offer to such a member that is off is therefore made, and its file waits once the member has reported its version.
 func judgeRelease(way federation.Reachability, isStated bool, version string) peer.Support {
 	statesOldRelease := isStated && !way.FollowsReturns
 	switch {
-	case statesOldRelease || releases.IsBefore10(version):
+	case statesOldRelease || releases.MustUpgrade(version):
 		return peer.NeedsUpgrade
 	case !isStated:
 		return peer.NeverHeard

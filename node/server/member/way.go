@@ -102,11 +102,9 @@ func (rt *FederationRuntime) stateWay(gossip *federation.Gossip) {
 	offer.ControlConns = offer.ControlConns && !rt.closed()
 	rt.endpoint.SetOffer(offer)
 	way := federation.Reachability{
-		Closed: rt.closed(), Carries: offer.ControlConns, NoCases: rt.cfg.NoCases, Relays: rt.endpoint.Relays(), ReadsRecords: true,
+		Closed: rt.closed(), Carries: offer.ControlConns, NoCases: rt.cfg.NoCases, Relays: rt.endpoint.Relays(),
 	}
-	way.FollowsTakingBack = true
 	way.FollowsReturns = true
-	way.KeepsHolders = true
 	way.RenewsLease = !rt.cfg.Tuning.HidesLeaseFlag
 	way.KeepsErasureHolds = !rt.cfg.Tuning.HidesHoldFlag
 	way.PartTime = rt.deps.ServerPlan().IsPartTime()

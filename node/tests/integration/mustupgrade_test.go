@@ -42,12 +42,12 @@ func testAMemberThatMustUpgradeGetsNoEntriesButAllElse(t *testing.T) {
 	old.WaitPacket(h)
 	tmg.WaitStage(h, "accepted")
 	there := old.Handoff(h).Case
-	reportVersion(c, old, "0.9+b30fa25f", tmg)
+	reportVersion(c, old, "1.0+f20f21b7", tmg)
 
 	isUrged := func(a health.Finding) bool { return a.Code == "version.apart" && a.Balai == "KPG" }
 	c.WaitFor("the finding", func() bool { return slices.ContainsFunc(tmg.Checkup().Findings, isUrged) })
 	other := tmg.Open("Sutinah", nil).ID
-	if _, err := tmg.TryOffer(other, "KPG", nil); !strings.Contains(fmt.Sprint(err), "SERASI 0.9") {
+	if _, err := tmg.TryOffer(other, "KPG", nil); !strings.Contains(fmt.Sprint(err), "SERASI 1.0") {
 		t.Errorf("an offer: %v", err)
 	}
 
@@ -83,7 +83,7 @@ func testAMemberThatMustUpgradeGetsNoEntriesButAllElse(t *testing.T) {
 		t.Error("the note has gone before the upgrade")
 	}
 
-	reportVersion(c, old, "1.0+f20f21b7", tmg)
+	reportVersion(c, old, "1.1+4f8dfec4", tmg)
 	c.WaitFor("the note", hasNote)
 	c.WaitFor("the task to end", func() bool { return !isAskedToPhone("head") })
 	c.Check()
@@ -105,7 +105,7 @@ func testRestrictionAndErasureReachAMemberThatMustUpgrade(t *testing.T) {
 	kpg.WaitStage(h, "received")
 	r.WaitDocuments()
 	id := string(kpg.Handoff(h).Case)
-	reportVersion(r.Cluster, old, "0.9+b30fa25f", kpg)
+	reportVersion(r.Cluster, old, "1.0+f20f21b7", kpg)
 
 	isHeard := func(kind string) func() bool {
 		return func() bool {

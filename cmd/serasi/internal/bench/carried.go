@@ -22,10 +22,10 @@ func (a Commands) benchCarried() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "carried",
 		Short: a.T("rujukan berlampiran lewat perantara, dibanding yang langsung",
-			"a handoff with an attachment through a relay, beside a direct one"),
+			"a transfer with an attachment through a relay, beside a direct one"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))
-	cmd.Flags().IntVar(&handoffs, "handoffs", 7, a.T("banyaknya rujukan lewat tiap jalan", "how many handoffs on each way"))
+	cmd.Flags().IntVar(&handoffs, "handoffs", 7, a.T("banyaknya rujukan lewat tiap jalan", "how many transfers on each way"))
 	cmd.Flags().IntVar(&kib, "attachment", 1024, a.T("besar lampiran, KiB", "size of the attachment, KiB"))
 	cmd.Flags().IntVar(&line.Rate, "kbit", 2000, a.T("kecepatan saluran tiap arah, kbit/s", "bandwidth of a connection each way, kbit/s"))
 	cmd.Flags().DurationVar(&line.Delay, "delay", 20*time.Millisecond, a.T("jeda tiap arah", "delay each way"))

@@ -25,11 +25,11 @@ func (a Commands) benchGrow() *cobra.Command {
 	var rounds int
 	cmd := &cobra.Command{
 		Use:   "grow",
-		Short: a.T("apa yang melambat bila kasus dan rujukan bertambah", "what gets slower with more cases and handoffs"),
+		Short: a.T("apa yang melambat bila kasus dan rujukan bertambah", "what gets slower with more cases and transfers"),
 	}
 	cmd.Flags().IntSliceVar(&cases, "cases", []int{2_000, 20_000, 200_000}, a.T("banyaknya kasus; 0: lewati", "numbers of cases; 0: skip"))
 	cmd.Flags().IntSliceVar(&handoffs, "handoffs", []int{1_000, 100_000},
-		a.T("banyaknya rujukan di catatan antarbalai; 0: lewati", "numbers of handoffs in the ledger; 0: skip"))
+		a.T("banyaknya rujukan di catatan antarbalai; 0: lewati", "numbers of transfers in the ledger; 0: skip"))
 	cmd.Flags().IntVar(&rounds, "rounds", 11, a.T("ulangan tiap angka; mediannya ditampilkan", "tries of each figure; their median is shown"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) (all []finding, err error) {
 		cases, badCases := risingSizes("--cases", cases)

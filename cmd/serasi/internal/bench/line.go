@@ -52,11 +52,11 @@ func (a Commands) benchLine() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "line",
 		Short: a.T("rujukan berlampiran lewat saluran buruk yang sering putus",
-			"handoffs with an attachment over a poor connection that often drops"),
+			"transfers with an attachment over a poor connection that often drops"),
 	}
 	cmd.Flags().StringVar(&profile, "profile", "wan", a.T("lan atau wan", "lan or wan"))
 	cmd.Flags().IntVar(&nodes, "nodes", 5, a.T("banyaknya server, tiap server satu proses", "how many nodes, each a process"))
-	cmd.Flags().IntVar(&handoffs, "handoffs", 10, a.T("banyaknya rujukan", "how many handoffs"))
+	cmd.Flags().IntVar(&handoffs, "handoffs", 10, a.T("banyaknya rujukan", "how many transfers"))
 	cmd.Flags().IntVar(&atOnce, "at-once", 5, a.T("berapa sekaligus", "how many at once"))
 	cmd.Flags().IntVar(&kib, "attachment", 200, a.T("besar lampiran, KiB", "size of the attachment, KiB"))
 	a.dayAway(cmd, &day)

@@ -41,7 +41,7 @@ func (a Commands) benchScale() *cobra.Command {
 	cmd.Flags().IntVar(&nodes, "nodes", 41, a.T("banyaknya server", "how many nodes"))
 	cmd.Flags().IntVar(&carried, "carried", 50, a.T("berapa persen yang tidak dapat dihubungi langsung; server inti selalu dapat",
 		"how many in a hundred cannot be dialled; the voters always can"))
-	cmd.Flags().IntVar(&handoffs, "handoffs", 16, a.T("rujukan untuk tiap angka beban", "handoffs for each figure of load"))
+	cmd.Flags().IntVar(&handoffs, "handoffs", 16, a.T("rujukan untuk tiap angka beban", "transfers for each figure of load"))
 	cmd.Flags().StringVar(&atOnce, "at-once", "1,16", a.T("berapa sekaligus", "how many at once"))
 	cmd.Flags().Float64Var(&seconds, "seconds", 150, a.T("lama server dibiarkan menganggur; apa yang terjadi tiap jam perlu 3600",
 		"how long the nodes are left idle; what happens hourly needs 3600"))

@@ -81,18 +81,26 @@ const (
 // versionForm matches a tag such as "v0.6.0", and a build such as "0.6+48a2f042" or "0.6+dev".
 var versionForm = regexp.MustCompile(`^v?(\d{1,4})\.(\d{1,4})(?:\.\d{1,4}|\+([0-9a-z-]{1,50}))$`)
 
+// parse splits a reported version into its number and its build, which is empty for a tag.
+func parse(version string) (reported number, build string, isNumbered bool) {
+	part := versionForm.FindStringSubmatch(Numbered(version))
+	if part == nil {
+		return number{}, "", false
+	}
+	major, _ := strconv.Atoi(part[1]) // the form allows only digits
+	minor, _ := strconv.Atoi(part[2])
+	return number{major, minor}, part[3], true
+}
+
 // Judge says whether the program that reports a version can follow a ledger version.
 //
 // A development build has the number of the release that it will become. It knows all that the release before
 // it knew, and nothing that its own release lacks. Whether it knows the versions between those is Unknown.
 func Judge(version string, ledger int) Verdict {
-	part := versionForm.FindStringSubmatch(Numbered(version))
-	if part == nil {
+	reported, build, isNumbered := parse(version)
+	if !isNumbered {
 		return Unknown
 	}
-	major, _ := strconv.Atoi(part[1]) // the form allows only digits
-	minor, _ := strconv.Atoi(part[2])
-	reported, build := number{major, minor}, part[3]
 	for _, r := range released {
 		isLater := reported.compare(r.number) > 0
 		isThis := reported == r.number && (build == "" || r.hasCommit(build))

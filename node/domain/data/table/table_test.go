@@ -78,7 +78,7 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 }
 
 const tablesSection = `
-**The case file** is encrypted with the case's key. It moves with the case in a handoff, and the person can get a copy.
+**The case file** is encrypted with the case's key. It moves with the case in a transfer, and the person can get a copy.
 It consists of these database tables: %s.
 
 **The following tables stay at the balai.** A retention period starts when the row's subject, such as a request, is closed.

@@ -203,7 +203,7 @@ func (a Commands) ReassignCommand() *cobra.Command {
 	a.voteFlags(cmd, &h.vote)
 	f := cmd.Flags()
 	f.StringVar(&h.to, "to", "", a.T("balai yang menerima semua kasusnya", "balai that gets all the cases"))
-	f.StringVar(&h.one, "only", "", a.T("hanya kasus atau rujukan dengan id ini", "only the case or handoff with this id"))
+	f.StringVar(&h.one, "only", "", a.T("hanya kasus atau rujukan dengan id ini", "only the case or referral with this id"))
 	f.BoolVar(&h.evenIfSeen, "even-if-seen", false, a.T(
 		"jangan menunggu sejak balai dengan rilis 1.1 terakhir terlihat; hanya bila servernya musnah",
 		"do not wait from when a balai with release 1.1 was last seen; only if its server is destroyed"))

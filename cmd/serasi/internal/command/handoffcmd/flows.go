@@ -25,7 +25,7 @@ func (a Commands) handoffAll() *cobra.Command {
 			by := o.WaitsFor + format.Either(o.Silent, a.T(" (server tidak menjawab)", " (server does not answer)"), "")
 			return []string{a.kind(h), o.From + " > " + o.To, a.stageOf(h), lengthOf(o.Age), o.Awaited, by}
 		},
-	}.Command(a.App, "all", a.T("Yang masih berjalan di antara semua balai", "The open handoffs between all balai"))
+	}.Command(a.App, "all", a.T("Yang masih berjalan di antara semua balai", "The open referrals between all balai"))
 }
 
 func lengthOf(seconds int64) string { return (time.Duration(seconds) * time.Second).String() }

@@ -17,7 +17,7 @@ import (
 )
 
 func (a Commands) HandoffCommand() *cobra.Command {
-	cmd := a.Group("handoff", a.T("Serah terima dan rujukan antarbalai", "Handoffs between balai: transfers and referrals"),
+	cmd := a.Group("handoff", a.T("Serah terima dan rujukan antarbalai", "Transfers and service referrals between balai"),
 		a.handoffOffer(), a.handoffList(), a.handoffShow(), a.handoffRead(), a.handoffWaiting(), a.handoffAll(), a.handoffFlows())
 	cmd.Aliases = []string{"transfer"}
 	for _, act := range acts {
@@ -58,7 +58,7 @@ func (a Commands) handoffList() *cobra.Command {
 	var follow bool
 	var after string
 	cmd := &cobra.Command{
-		Use: "list", Short: a.T("Daftar serah terima", "List the handoffs"), Args: cobra.NoArgs,
+		Use: "list", Short: a.T("Daftar serah terima", "List the referrals"), Args: cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) (err error) {
 			if follow || after != "" {
 				return a.followHandoffs(ctx, c, after)
@@ -94,7 +94,7 @@ func (a Commands) handoffList() *cobra.Command {
 		"open, ended, ours (the next step is here), theirs, planned, arrived, unreconciled, or the name of a stage"))
 	f.StringVar(&q.Balai, "balai", "", a.T("kode balai di ujung lain", "code of the balai at the other end"))
 	f.StringVar(&q.Case, "case", "", a.T("nomor atau id kasus di sini", "number or id of a case here"))
-	f.StringVar(&q.Group, "group", "", a.T("id rujukan kolektif", "id of a collective handoff"))
+	f.StringVar(&q.Group, "group", "", a.T("id rujukan kolektif", "id of a collective referral"))
 	f.StringVar(&q.Staff, "staff", "", a.T("id akun yang menanganinya", "id of the account that sees to it"))
 	f.BoolVar(&q.Late, "late", false, a.T("hanya yang lewat tenggat", "only what is past its deadline"))
 	f.IntVar(&within, "within", 0, a.T("hanya yang tenggatnya dalam sekian hari, atau sudah lewat", "only what has its deadline within so many days, or past it"))
@@ -149,7 +149,7 @@ func ticks(h client.Handoff) string {
 func (a Commands) handoffShow() *cobra.Command {
 	return &cobra.Command{
 		Use:   "show HANDOFF",
-		Short: a.T("Satu serah terima dan langkah yang mungkin", "One handoff and the steps you may take"),
+		Short: a.T("Satu serah terima dan langkah yang mungkin", "One referral and the steps you may take"),
 		Args:  cobra.ExactArgs(1),
 		RunE: cli.OnRecord(a.App, a.handoffID, func(ctx context.Context, c *client.Client, id string) error {
 			return a.showHandoff(c.GetHandoff(ctx, id))

@@ -16,7 +16,7 @@ import (
 
 func (a Commands) handoffWaiting() *cobra.Command {
 	var q client.ListOpenHandoffsQuery
-	short := a.T("Untuk admin IT: tahap, lama, dan sebab tiap serah terima", "For IT admins: stage, age and cause of each open handoff")
+	short := a.T("Untuk admin IT: tahap, lama, dan sebab tiap serah terima", "For IT admins: stage, age and cause of each open referral")
 	cmd := a.SignedInCommand("waiting", short, func(ctx context.Context, c *client.Client, _ []string) error {
 		p, err := c.ListOpenHandoffs(ctx, q)
 		if err != nil {

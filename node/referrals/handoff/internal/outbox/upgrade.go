@@ -7,7 +7,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// NeedsSupportedRelease reports whether r waits unless the other balai is known to run release 1.0 or later. That holds for
+// NeedsSupportedRelease reports whether r waits unless the other balai is known to run release 1.1 or later. That holds for
 // an offer, for its answer, and for each step with words about the person. What takes a referral back always goes.
 func (r Row) NeedsSupportedRelease() bool {
 	if !r.isStepOfStaff() || TakesBack(r.LedgerAct()) {

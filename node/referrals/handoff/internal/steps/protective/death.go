@@ -38,7 +38,7 @@ func isDeathOutdated(tx domain.Tx, rec record.Record) (bool, error) {
 }
 
 // isTakenBackHere is for the destination, whose copy may simply never have had the death. Its staff take a death back after
-// the handover, or by agreeing to the notice of a sender that runs release 1.0.
+// the handover, or by agreeing to the notice of a sender that ran release 1.0 then.
 func isTakenBackHere(tx domain.Tx, rec record.Record, c domain.Case) (bool, error) {
 	steps, err := domain.StepsTable.Rows(tx, c.ID)
 	takenBack := caseload.Bundle{Case: c, Steps: steps}.DeathTakenBack()
