@@ -72,7 +72,9 @@ func TestAQuestionFromTheCommandLine(t *testing.T) {
 	id := c.Of("SRK").Ask("Usia", "by=age-group&by=sex", "week")[:8]
 	head.find("question list", id+` +open +week +0 / 1`)
 	hash := head.find("question own "+id, `question agree \w+ (\w+)`)
-	head.output(exit.OK, "question agree "+id+" "+hash)
+	if said := head.output(exit.OK, "question agree "+id+" "+hash); strings.Contains(said, "Nothing was changed") {
+		t.Errorf("the first agreement says:\n%s", said)
+	}
 	c.WaitFor("the sum", func() bool { return strings.Contains(head.output(exit.OK, "question show "+id), "1 of 1 balai") })
 	head.find("question show "+id, `ALL( +0\.\.4){4}\n`)
 	head.find("question file "+id, `Usia;;All;All;0;4;1;1|Usia,,All,All,0,4,1,1`)

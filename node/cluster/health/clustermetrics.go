@@ -38,7 +38,8 @@ var balaiWaiting = ofBalai("handoffs_waiting", "Open referrals between all balai
 
 var (
 	allOpen   = declare("serasi_federation_handoffs_open", "Open referrals between all balai, by kind and stage.", "kind", "stage")
-	allOldest = declare("serasi_federation_handoff_oldest_seconds", "Age of the oldest open referral between any two balai; 0 if none is open.")
+	allOldest = declare("serasi_federation_handoff_oldest_seconds",
+		"Age of the oldest open referral between any two balai; 0 if none is open.")
 	allSteps  = declare("serasi_federation_handoff_steps_total", "Steps of all balai in the ledger, such as offer and receive.", "step")
 )
 

@@ -115,7 +115,8 @@ const guideNarrow = `
 - **Several cases of one person.** Leading one gives no access to another. A user who opens a new case without access to the former one sees only what they typed.
   The former lead worker is notified, unless the new case is more confidential.
   [A confidential case](../../../node/web/handbook/en/kasus-rahasia.md) never shows through another.
-- **After a transfer**, *read case* ends. *Follow up* still shows the destination, the date, whom to call, the receipt and the consents. The remaining copy opens only
+- **After a transfer**, *read case* ends.
+  *Follow up* still shows the destination, the date, whom to call, the receipt and the consents. The remaining copy opens only
   by *export*, by *break glass*, or for the data protection officer when the person asks for a copy.
 - **Sensitive parts of a case** (class *specific*) are hidden from team members who do not work with them. Confidential parts need the group's grant.
 - **The other professions** never read a whole case.

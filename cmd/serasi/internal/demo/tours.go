@@ -364,7 +364,9 @@ var countrySteps = []tourStep{
 		"Balai yang laporannya belum ada atau belum cocok tercantum di bawah ‹{national.gaps}›.",
 		"The balai whose reports are missing or do not add up are listed under ‹{national.gaps}›.",
 	}},
-	{As: "SRK " + MinistryLogin + " /tanya-balai", Who: [2]string{"Baca jawaban semua balai", "Read the answers of all balai"}, Story: [2]string{
+	{As: "SRK " + MinistryLogin + " /tanya-balai", Who: [2]string{
+		"Baca jawaban semua balai", "Read the answers of all balai",
+	}, Story: [2]string{
 		"Kementerian juga dapat bertanya. Tiap balai menjawab dalam rentang lima orang, jika kepalanya setuju.",
 		"The ministry can also ask. Each balai answers in bands of five people, if its head agrees.",
 	}, Do: [2]string{

@@ -2,6 +2,7 @@ package accountcmd
 
 import (
 	"context"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -68,7 +69,7 @@ func (a Commands) userAdd() *cobra.Command {
 			return a.askOnce(cmd.Context(), c, in.Login, func(c *client.Client) error {
 				u, err := c.CreateUser(cmd.Context(), in)
 				if err != nil && here {
-					return err
+					return a.withLinkHint(err, in.Login)
 				}
 				if err != nil {
 					return a.unlessAdded(cmd.Context(), c, in, err)
@@ -90,6 +91,16 @@ func (a Commands) userAdd() *cobra.Command {
 	f.StringVar(&pass, "password-file", "", a.T("berkas sandi; - untuk stdin", "file of the password; - for stdin"))
 	a.hereFlags(cmd, &here, &stepUp)
 	return cmd
+}
+
+// withLinkHint says how to go on if an interrupted "user add --here" has made the account, and no password.
+func (a Commands) withLinkHint(refusal error, login string) error {
+	if !client.IsStatus(refusal, http.StatusConflict) {
+		return refusal
+	}
+	failure := a.Explain(refusal)
+	failure.Hint = a.T("Bila itu akun yang sama: ", "If that is the same account: ") + a.CommandLine("user", "link", login, "--here")
+	return failure
 }
 
 func (a Commands) userLink() *cobra.Command {

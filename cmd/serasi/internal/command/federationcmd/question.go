@@ -197,7 +197,7 @@ func (a Commands) agreeToAnswer(ctx context.Context, c *client.Client, args []st
 	if err := c.AgreeToAnswer(ctx, id, client.AgreeToAnswerInput{Hash: args[1]}); err != nil {
 		return err
 	}
-	a.TellDone("%s", a.T("Jawaban dikirim ke semua balai.", "The answer goes to all balai."))
+	a.Tell("%s", a.T("Jawaban dikirim ke semua balai.", "The answer goes to all balai."))
 	return nil
 }
 
@@ -205,6 +205,6 @@ func (a Commands) refuseToAnswer(ctx context.Context, c *client.Client, id strin
 	if err := c.RefuseToAnswer(ctx, id); err != nil {
 		return err
 	}
-	a.TellDone("%s", a.T("Balai ini tidak menjawab pertanyaan itu.", "This balai does not answer that question."))
+	a.Tell("%s", a.T("Balai ini tidak menjawab pertanyaan itu.", "This balai does not answer that question."))
 	return nil
 }

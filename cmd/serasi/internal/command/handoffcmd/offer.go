@@ -32,7 +32,8 @@ func (a Commands) offerFlags(f *pflag.FlagSet, l *offerTerms) {
 	f.StringVar(&l.Basis, "basis", "", "consent, legal duty, vital interest, public task")
 	f.StringVar(&l.BasisWhy, "basis-why", "", a.T("penjelasan bila bukan consent", "why, unless it is consent"))
 	f.BoolVar(&l.Residential, "residential", false, a.T("PM ikut pindah; perlu BAST", "the person travels; needs a record"))
-	f.BoolVar(&l.referral, "referral", false, a.T("rujukan layanan: tanggung jawab tetap di sini", "a service referral: responsibility stays here"))
+	f.BoolVar(&l.referral, "referral", false,
+		a.T("rujukan layanan: tanggung jawab tetap di sini", "a service referral: responsibility stays here"))
 	f.DurationVar(&l.answerIn, "answer-in", 0, a.T("tenggat jawaban (kosong: 1, 3, atau 7 hari menurut kemendesakan; lebih lama bila ada hari libur)", "time to answer (none: 1, 3 or 7 days, as urgent as the case is; longer over holidays)"))
 	f.DurationVar(&l.arriveIn, "arrive-in", 0, a.T("tenggat tiba (kosong: 14 hari)", "time to arrive (none: 14 days)"))
 }
