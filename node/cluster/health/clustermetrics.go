@@ -40,7 +40,7 @@ var (
 	allOpen   = declare("serasi_federation_handoffs_open", "Open referrals between all balai, by kind and stage.", "kind", "stage")
 	allOldest = declare("serasi_federation_handoff_oldest_seconds",
 		"Age of the oldest open referral between any two balai; 0 if none is open.")
-	allSteps  = declare("serasi_federation_handoff_steps_total", "Steps of all balai in the ledger, such as offer and receive.", "step")
+	allSteps = declare("serasi_federation_handoff_steps_total", "Steps of all balai in the ledger, such as offer and receive.", "step")
 )
 
 // AllHandoffs counts the handoffs between all balai.
