@@ -25,7 +25,7 @@ var PartFiles = map[string]string{
 	"counts.css":        "/aset/app-counts.975aa8d38ea5.css",
 	"doses.css":         "/aset/app-doses.2a5cda53a778.css",
 	"field.css":         "/aset/app-field.eea3ddb55e74.css",
-	"field.js":          "/aset/app-field.2f152f79e419.js",
+	"field.js":          "/aset/app-field.1ad7856c2f59.js",
 	"filter.css":        "/aset/app-filter.02813254510d.css",
 	"find.css":          "/aset/app-find.a9ef7705c9d9.css",
 	"flowmap.css":       "/aset/app-flowmap.7b891bc022d8.css",

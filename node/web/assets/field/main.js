@@ -91,7 +91,15 @@ async function currentScreen(vault) {
 
 const isEditing = () => vault !== undefined && location.hash.startsWith('#draf');
 
-async function render(message = '', warning = '') {
+let latestRender = Promise.resolve();
+
+function render(message = '', warning = '') {
+  latestRender = drawScreen(message, warning);
+  return latestRender;
+}
+
+/** @param {string} message @param {string} warning */
+async function drawScreen(message, warning) {
   const turn = ++renders;
   try {
     const screen = await currentScreen(vault);
@@ -115,6 +123,8 @@ async function peopleChanged() {
   view.firstElementChild?.dispatchEvent(new Event('contact'));
   if (!vault || isEditing() || location.hash.startsWith('#ambil')) return;
   const turn = renders;
+  await latestRender; // it would otherwise replace this screen, and close a fold that the reader has opened meanwhile
+  if (turn !== renders) return;
   const screen = await currentScreen(vault).catch(showError);
   if (screen && turn === renders) replaceQuietly(view, screen);
 }
